@@ -19,10 +19,10 @@ mod importing;
 mod insights;
 mod letters;
 mod limits;
-mod mail;
 mod mailboxes;
 mod moving;
 mod offer_file;
+mod offer_form;
 mod payments;
 mod places;
 mod restart;
@@ -81,7 +81,6 @@ impl Features for Computer {
             importing::routes,
             insights::routes,
             letters::routes,
-            mail::routes,
             mailboxes::routes,
             moving::routes,
             payments::routes,

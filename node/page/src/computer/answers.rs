@@ -1,11 +1,7 @@
 //! The screen of the person's computed answers: each value, what it comes from, who has it, and what is missing.
 
-use allod_api::{ComputedAnswerJson, ListComputedAnswers, Time};
-use allod_messages::{
-    answers,
-    letter_format::{long_date, month_name},
-    things::ME,
-};
+use allod_api::{ComputedAnswerJson, ListComputedAnswers, Text, Time};
+use allod_messages::{answers, insights::figures::month, letter_format::long_date, things::ME};
 use allod_protocol::model::market::ComputedAnswer;
 use jiff::civil::Date;
 use maud::{Markup, html};
@@ -23,9 +19,9 @@ pub fn routes() -> Routes {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let listed = indexed(&context, ListComputedAnswers::new()).await?;
+    let items = indexed(&context, ListComputedAnswers::new()).await?.items;
     let lent = Lent::all(&context).await?;
-    let first: Date = listed.items.first().and_then(|item| item.as_of.parse().ok()).unwrap_or_default();
+    let first: Date = items.first().and_then(|item| item.as_of.parse().ok()).unwrap_or_default();
     context.screen(Tab::Data, "answers-page-title").show(html! {
         div.top {
             h1 { (say("answers-page-title")) }
@@ -34,7 +30,7 @@ async fn all(context: PageContext) -> PageResult {
             p { (msg!("answers-as-of", day = long_date(first, lang()))) }
         }
         ul.ledger {
-            @for item in &listed.items {
+            @for item in &items {
                 @if let Some(answer) = ComputedAnswer::parse(&item.path) { (one(answer, item, &lent, first)) }
             }
         }
@@ -57,11 +53,10 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
                     @if item.delicate { " " (say("answers-page-delicate")) }
                 }
             } @else {
-                (lack(item.missing.as_deref().unwrap_or_default()))
+                (lack(item.missing.as_text()))
             }
             @for grant in loans {
-                @let month = lent_in(grant.from);
-                @let month = format!("{} {}", month_name(month, lang()), month.year());
+                @let month = month(&locale(), lent_in(grant.from));
                 p.small {
                     (msg!("answers-page-holder", peer = company(&grant.peer), month))
                     " "

@@ -10,7 +10,6 @@ use allod_messages::{
     bills::{Worded, as_taken, id_of},
     things::parts,
 };
-use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -44,7 +43,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
     if is_due {
         all.sort_by_key(DocumentJson::due_day);
     }
-    let is_narrowed = is_due || is_waiting || ["q", "company"].iter().any(|name| wanted.some(name).is_some());
+    let is_narrowed = is_due || is_waiting || wanted.has("q") || wanted.has("company");
     let count = all.len();
     let title = match wanted.some("q") {
         Some(words) => msg!("documents-title-found", count, words),
@@ -93,7 +92,7 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
         let from = one.sent_from().or(one.company.as_ref().filter(|_| !one.is_bill_or_credit())).cloned();
         html! {
             div.row {
-                span.name { a href=(one.path()) { (one.heading()) } }
+                span.name { (link_to(one.path(), one.heading())) }
                 @if let Some(amount) = one.shown("amount") { span.end.yours { (bdi(&amount)) } }
             }
             @if one.state != BillState::None || !one.warnings.is_empty() { p { (one.line()) } }
@@ -131,15 +130,15 @@ async fn accept(context: PageContext, sent: FormData) -> PageResult {
 
 async fn one(context: PageContext, id: String) -> PageResult {
     let document = indexed(&context, ShowDocument::new(id_of(&id))).await?;
-    Ok(screen(&context, &document, None))
+    screen(&context, &document, None)
 }
 
 /// `refused` is a correction that was sent, with the reason why it was not taken.
-fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData, String)>) -> Response {
+fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData, String)>) -> PageResult {
     let locale = locale();
     let one = Worded::new(one, &locale);
     let is_shown = |name: &&str| *name != "payable" || one.payable != one.amount;
-    context.screen(Tab::Data, allod_messages::plain(&one.title)).response(html! {
+    context.screen(Tab::Data, allod_messages::plain(&one.title)).show(html! {
         (back("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
@@ -170,9 +169,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
             (link_to(Url::new("/remove").with("path", &one.document), "page-remove-do"))
         }
         @if one.confirmed {
-            (context.actions_form(format!("{}/confirm", one.path()), html! {
-                (value_button("undo", "true", "documents-confirm-undo"))
-            }))
+            (context.actions_form(one.path() + "/confirm", value_button("undo", "true", "documents-confirm-undo")))
         }
     })
 }
@@ -186,19 +183,18 @@ fn label(name: &str) -> Markup {
 }
 
 fn warnings(context: &PageContext, one: Worded<'_>) -> Markup {
-    let action = format!("{}/confirm", one.path());
     html! {
         @if !one.warnings.is_empty() {
             @let is_alarming = one.is_alarming();
             div #warnings class=[is_alarming.then_some("note bad")] {
                 @if is_alarming {
-                    @for id in one.warning_ids() { p { b { (one.say(id)) } } }
+                    @for id in one.warning_ids() { (bold_line(one.say(id))) }
                     (paragraph("documents-warning-advice"))
                 } @else {
                     p.soft { "(" (one.short_warnings()) ")" }
                 }
                 @let asked = paragraph(one.say(one.confirming_id()));
-                (context.drawer("documents-confirm-open", action, "documents-confirm-do", asked))
+                (context.drawer("documents-confirm-open", one.path() + "/confirm", "documents-confirm-do", asked))
             }
         }
     }
@@ -213,7 +209,7 @@ fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
                 @if let Some(id) = one.why_not_due_id() { (say(id)) " " }
                 @if let Some(by) = &one.paid_by { (link_to(record_path(by), "documents-see-payment")) }
             }
-            form.actions #paid method="post" action=(context.to(format!("{}/paid", one.path()))) {
+            form.actions #paid method="post" action=(context.to(one.path() + "/paid")) {
                 @if one.state != BillState::Paid { (second_button("documents-mark-paid")) }
                 @if is_guess {
                     button.second name="payment" value=[&one.paid_by] { (say("documents-is-payment")) }
@@ -246,7 +242,7 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
     html! {
         details #correct open[has_guesses || refused.is_some()] {
             (summary_line("documents-correct"))
-            (context.opened_form(format!("{}/correct", one.path()), html! {
+            (context.opened_form(one.path() + "/correct", html! {
                 @if let Some((_, why)) = &refused { p role="alert" { (late(why)) } }
                 @if has_guesses { (paragraph("documents-correct-guessed")) }
                 div.filters {
@@ -269,14 +265,13 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
 async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult {
     let one = context.call(ShowDocument::new(id_of(&id))).await?;
     let names = DOCUMENT_FIELDS.map(|(name, _)| name).into_iter().filter(|name| !sent.all(name).is_empty());
-    let taken: Option<Vec<_>> = names.map(|name| as_taken(name, sent.one(name), lang())).collect();
-    let Some(taken) = taken else {
-        return Ok(screen(&context, &one, Some((&sent, say_text("documents-bad-amount")))));
+    let Some(taken) = names.map(|name| as_taken(name, sent.one(name), lang())).collect::<Option<Vec<_>>>() else {
+        return screen(&context, &one, Some((&sent, say_text("documents-bad-amount"))));
     };
     let values = taken.into_iter().filter(|(name, value)| value != one.value(name).unwrap_or_default()).collect();
     match context.try_call(CorrectDocument { id: id_of(&id).to_owned(), values, rest_is_right: true }).await {
         Ok(_) => Ok(context.done(Worded::new(&one, &locale()).path(), "documents-corrected")),
-        Err(error) => Ok(screen(&context, &one, Some((&sent, context.refusal(&error)?)))),
+        Err(error) => screen(&context, &one, Some((&sent, context.refusal(&error)?))),
     }
 }
 
@@ -286,7 +281,7 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
     let locale = locale();
     let one = Worded::new(&one, &locale);
     let said = one.say(if undo { "documents-noted-unpaid" } else { "documents-noted-paid" });
-    Ok(context.done(sent.some("then").map_or_else(|| one.path(), |_| sent.then()), said))
+    Ok(context.done(if sent.has("then") { sent.then() } else { one.path() }, said))
 }
 
 async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult {

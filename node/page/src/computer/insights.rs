@@ -24,7 +24,8 @@ use allod_messages::insights::{
 use maud::{Markup, Render, html};
 
 use self::{
-    chart::{Chart, Column, short_month, table, twelve_months},
+    amounts::total,
+    chart::{Chart, Column, short_month, table, titles, twelve_months},
     news::KEPT,
     spending::Spending,
 };
@@ -34,7 +35,8 @@ use crate::{
         places::{data_places, payee_path},
     },
     framework::{
-        FormData, Item, PageContext, PageResult, Routes, Tab, bdi, charges_path, company_path, indexed, parts::*,
+        FormData, Item, PageContext, PageResult, Routes, Tab, bdi, charges_path, company_path, indexed, news::list,
+        parts::*,
     },
 };
 
@@ -50,10 +52,6 @@ pub fn routes() -> Routes {
         .get("/insights/{name}", charges)
 }
 
-fn titles(columns: &[&str]) -> Vec<String> {
-    columns.iter().map(|column| say_text(format!("insights-column-{column}"))).collect()
-}
-
 async fn year(context: PageContext) -> PageResult {
     let InsightsJson { contracts, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
     let spending = Spending::read(&context).await?;
@@ -63,7 +61,6 @@ async fn year(context: PageContext) -> PageResult {
     let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
     let unknown = unknown_payees(&context).await?;
     let rises = news::rises(&context, &contracts, RISE_DAYS);
-    let dearer = rises.len();
     context.screen(Tab::Data, "insights-place").show(html! {
         div.top {
             h1 { (say("insights-title")) }
@@ -73,7 +70,7 @@ async fn year(context: PageContext) -> PageResult {
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
                 a href="/insights/renews" { (renews_title(&contracts)) }
-                @if dearer > 0 { span.end.soft { (msg!("insights-dearer-count", count = dearer)) } }
+                @if !rises.is_empty() { span.end.soft { (msg!("insights-dearer-count", count = rises.len())) } }
             } } }
         }
         @if has_health {
@@ -129,35 +126,31 @@ fn usage(series: &Series<'_>) -> Markup {
     }
 }
 
+fn renewing_soon(contracts: &[ContractJson]) -> Vec<&ContractJson> {
+    contracts.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).collect()
+}
+
 fn renews_title(contracts: &[ContractJson]) -> String {
     let running = contracts.iter().filter(|contract| contract.cancelled.is_none()).count();
-    match contracts.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).count() {
-        0 => say_text(msg!("insights-contracts", count = running)),
-        soon => say_text(msg!("insights-renew-soon", count = soon)),
-    }
+    say_text(match renewing_soon(contracts).len() {
+        0 => msg!("insights-contracts", count = running),
+        count => msg!("insights-renew-soon", count),
+    })
 }
 
 async fn renews(context: PageContext) -> PageResult {
     let InsightsJson { contracts, cancelled, .. } = indexed(&context, ShowInsights::new()).await?;
     let ending = cancelled::news(&cancelled);
-    let soon: Vec<_> = contracts.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).collect();
     let title = renews_title(&contracts);
     let rises = news::rises(&context, &contracts, RISE_DAYS);
-    let actions = |contract: &ContractJson| {
-        html! {
-            (news::end_it(contract))
-            (not_a_contract_button(&context, contract))
-        }
+    let renewal = |contract| {
+        news::renewal(contract).actions(html! { (news::end_it(contract)) (not_a_contract_button(&context, contract)) })
     };
+    let soon = Vec::from_iter(renewing_soon(&contracts).into_iter().map(renewal));
     context.screen(Tab::Data, &title).show(html! {
         (back("/insights", "insights-place"))
         (heading(title.render(), "insights-renews-lead"))
-        @if !soon.is_empty() {
-            ul.needs {
-                @for contract in soon { (news::renewal(contract).actions(actions(contract))) }
-            }
-        }
-        @if !ending.is_empty() { ul.needs { @for item in ending { (item) } } }
+        @for items in [soon, ending] { @if !items.is_empty() { (list(&items)) } }
         (became_dearer(rises))
         @if let Some(found) = Found::of(&locale(), &contracts) {
             (all_contracts(&context, &found))
@@ -207,20 +200,13 @@ async fn charges(context: PageContext, name: String) -> PageResult {
     let paid = context.items(ListSums::new().payee(&name).by(SumPeriod::Year)).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
     let is_registered = context.call(ShowCompany::new(&name)).await.is_ok();
-    let all = Series::by_unit(&paid);
-    let total = |series: &Series<'_>| {
-        opens(
-            &Period::default().payments(series.unit).with("payee", &name),
-            locale().money(series.total(), series.unit),
-        )
-    };
-    let totals: Vec<Markup> = all.iter().map(total).collect();
-    let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
+    let amount = all_of(Series::by_unit(&paid).iter().map(|series| total(series, "payee", &name)));
+    let year = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
     context.screen(Tab::Data, &name).show(html! {
         (back("/insights/renews", "insights-all-title"))
         div.top {
-            h1 { (msg!("insights-charged", name = &name, amount = all_of(&totals), year = since)) }
-            (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
+            h1 { (msg!("insights-charged", name = &name, amount, year)) }
+            (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum()))
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(&series, &contracts)) } }
         section.part {
@@ -321,7 +307,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
     let column = |first| Column {
         short: short_month(first),
         long: month_name(&locale(), "page-months", first),
-        values: [months_before(first, 12), first].iter().map(|first| periods.get(first).copied()).collect(),
+        values: [months_before(first, 12), first].map(|first| periods.get(&first).copied()).into(),
     };
     let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {

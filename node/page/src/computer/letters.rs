@@ -11,7 +11,7 @@ mod writing;
 
 use allod_api::{
     ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, LetterStep, Medium, NextStep, RequestState, ShowRight,
-    StepKind, Url,
+    StepKind, Url, to_texts,
 };
 use allod_client::letters;
 use allod_messages::{
@@ -27,12 +27,13 @@ use axum::{
     response::Response,
     routing,
 };
+use itertools::chain;
 use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go, nothing_there,
-        parts::*,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go, marked,
+        nothing_there, parts::*,
     },
     rights::new::request_path,
 };
@@ -41,12 +42,16 @@ use crate::{
 const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
 pub fn routes() -> Routes {
-    writing::routes()
-        .merge([mail::routes])
+    Routes::new()
         .post("/requests", choosing::send)
         .get("/requests/new", choosing::new)
         .get("/terms/letter", terms::by_letter)
         .post(notice::PATH, notice::send)
+        .get("/requests/{id}/letter/{place}", writing::read)
+        .get_post("/requests/{id}/write", writing::preview, writing::preview)
+        .get("/requests/{id}/sent", writing::sending)
+        .post("/requests/{id}/send", mail::send)
+        .post("/requests/{id}/file", mail::file)
         .post("/requests/{id}/step", step)
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
         .get("/requests/{id}/calendar", calendar)
@@ -60,11 +65,10 @@ async fn load(context: &PageContext, id: &str) -> Result<LetterJson, PageError> 
 
 /// The step that a form describes.
 fn step_of(id: &str, sent: &FormData) -> AddLetterStep {
-    let covers = sent.all("covers").into_iter().map(str::to_owned).collect();
     AddLetterStep::new(id, chosen::<StepKind>(sent.one("what")).unwrap_or_default())
         .by(chosen::<Medium>(sent.one("by")).ok())
-        .found(AnswerContents { covers, ..AnswerContents::default() })
-        .named(!sent.one("named").is_empty())
+        .found(AnswerContents { covers: to_texts(sent.all("covers")), ..AnswerContents::default() })
+        .named(sent.has("named"))
         .lang(lang().as_str())
         .on(sent.one("on"))
         .received(sent.one("received"))
@@ -73,19 +77,20 @@ fn step_of(id: &str, sent: &FormData) -> AddLetterStep {
         .text(sent.one("text"))
 }
 
-/// The target of one of the request's forms.
-fn action(context: &PageContext, view: &LetterJson, word: &str) -> String {
-    context.to(format!("{}/{word}", path(&view.proceeding.request)))
+/// The address of one of the request's screens or forms.
+fn below(view: &LetterJson, rest: &str) -> String {
+    format!("{}/{rest}", path(&view.proceeding.request))
+}
+
+/// The screen of the letter at this place.
+fn letter_path(view: &LetterJson, place: usize) -> String {
+    below(view, &format!("letter/{place}"))
 }
 
 /// Renders an unfolded form that adds the step `what`.
 fn step_form(context: &PageContext, view: &LetterJson, what: StepKind, button: impl Phrase, fields: Markup) -> Markup {
-    html! {
-        form.opened method="post" action=(action(context, view, "step")) {
-            (fields)
-            div.actions { (value_button("what", &what.word(), button)) }
-        }
-    }
+    let button = value_button("what", &what.word(), button);
+    context.opened_form(below(view, "step"), html! { (fields) div.actions { (button) } })
 }
 
 /// Renders the link to a file that came with an answer.
@@ -111,8 +116,7 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
     let view = load(&context, &id).await?;
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
-    let step = step_of(&id, &sent);
-    let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
+    let filed = letters::file(context.page.client(), &view.proceeding, step_of(&id, &sent), files).await;
     filed.map_err(|error| context.refused(path(&id), &error))?;
     Ok(go(path(&id)))
 }
@@ -147,11 +151,11 @@ pub fn follow_ups(id: &str, complaint_first: bool) -> Markup {
 /// The screen of one request. For a draft, that is its letter.
 pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let (LetterJson { proceeding, standing, .. }, lang) = (view, lang());
-    let (home, state) = (path(&proceeding.request), standing.state.clone());
+    let state = standing.state.clone();
     if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
-    let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due));
+    let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due).render());
     let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
     let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
     let today = if has_reply { "letter-reply-today" } else { "page-request-today" };
@@ -187,16 +191,16 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             @if let Some(advice) = wording::advice(view, lang) { li.ahead { b { (advice) } } }
         }
         @if standing.next == NextStep::Send {
-            div.actions { a.button href={ (home) "/letter/" (proceeding.newest()) } { (worded("letter-read")) } }
+            (action_to(letter_path(view, proceeding.newest()), worded("letter-read")))
         } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
             (follow_ups(&proceeding.request, standing.next == NextStep::Complain))
         }
         @if standing.next != NextStep::Nothing && standing.next != NextStep::Send {
             div.actions {
                 @if state != RequestState::Paused && !view.is_time() {
-                    a href={ (home) "/calendar" } { (worded("letter-do-calendar")) }
+                    (link_to(below(view, "calendar"), worded("letter-do-calendar")))
                 }
-                a href={ (home) "/sent" } { (worded("letter-do-dates")) }
+                (link_to(below(view, "sent"), worded("letter-do-dates")))
             }
         }
         (mail::replies(context, view))
@@ -209,7 +213,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             }
             @if wording::ending(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
         } @else if state != RequestState::Withdrawn {
-            details { summary { (worded("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
+            (folded(worded("letter-answered-again"), answer_form(context, view)))
         }
     })
 }
@@ -241,7 +245,7 @@ fn details(view: &LetterJson, place: usize) -> Markup {
     let LetterStep { letter, ground, text, told, found, .. } = &view.proceeding.steps[place];
     html! {
         @if letter.is_some() {
-            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (say("letter-read")) } }
+            (link_line(letter_path(view, place), "letter-read"))
         }
         @for words in [ground, text] { @if !words.is_empty() { p { (quoted(words)) } } }
         @if !told.is_empty() { p { (say("rights-column-passed")) " " (bdi(&told.join(", "))) } }
@@ -259,7 +263,7 @@ fn details(view: &LetterJson, place: usize) -> Markup {
 /// Each question of the request, and whether an answer deals with it.
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     let (proceeding, missing) = (&view.proceeding, &view.standing.missing);
-    let (home, asked) = (path(&proceeding.request), standing::asked(proceeding));
+    let asked = standing::asked(proceeding);
     let things: Vec<&str> = proceeding.steps.iter().flat_map(|step| &step.found.things).map(String::as_str).collect();
     html! {
         (ledger(&asked, |one| html! {
@@ -275,7 +279,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
             }
             @if one == "copy" && !things.is_empty() {
                 p {
-                    (msg!("letter-things", things = html! { mark { (things.join(", ")) } }))
+                    (msg!("letter-things", things = marked(things.join(", "))))
                     " "
                     (link_to("/data", "page-place-data"))
                 }
@@ -300,7 +304,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
         @if view.standing.next == NextStep::Nothing {
             div.actions {
                 @if !missing.is_empty() {
-                    a.button href={ (home) "/write?what=reminder" } { (say("letter-do-missing")) }
+                    (button_to(below(view, "write?what=reminder"), "letter-do-missing"))
                 }
                 (second_button_to(request_path(&proceeding.addressee(), "erase"), "letter-do-erase"))
                 (link_to("/requests", "letter-enough"))
@@ -313,21 +317,20 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
 fn outcomes(view: &LetterJson) -> Markup {
     let extended = view.standing.extendable_to.map(|_| "extended");
     html! {
-        @for what in ["answered", "partly", "refused"].into_iter().chain(extended) {
+        @for what in chain(["answered", "partly", "refused"], extended) {
             (value_button("what", what, say(format!("letter-it-{what}"))))
         }
     }
 }
 
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
-    let today = String::from(view.standing.today);
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(action(context, view, "answer")) {
+        form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "answer"))) {
             div.field {
                 label for="file" { (hinted_label("letter-answer-file")) }
                 input type="file" id="file" name="file" multiple;
             }
-            (Field::date("on", "letter-answer-on", &today))
+            (Field::date("on", "letter-answer-on", &String::from(view.standing.today)))
             (Field::text("ground", hinted_label("letter-answer-ground"), ""))
             div.actions { (outcomes(view)) }
         }

@@ -1,15 +1,19 @@
-//! The screens that list and connect mailboxes, and the news of one that fails.
+//! The screens that list, connect and read mailboxes, and the news of one that fails.
 //!
 //! The address is asked first, so that the screen with the password can name the server that will get it. No screen
 //! ever holds a password, not even the one that was just typed.
 
+use std::time::Duration;
+
 use allod_api::{
-    AddMailbox, FindMailServers, ListMailboxes, MailServersJson, MailboxJson, MailboxState, RemoveMailbox, Secret, Url,
+    AddMailbox, FindMailServers, ListMailboxes, MailNewJson, MailServersJson, MailSyncedJson, MailboxJson,
+    MailboxState, RemoveMailbox, Secret, SyncMail, Text, Url,
 };
-use allod_client::ClientError;
+use allod_client::{ClientError, IMPORT_DEADLINE};
 use allod_mail::{Server, Service};
 use allod_protocol::model::{refusal::Code, time::Timestamp};
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
@@ -17,27 +21,29 @@ use crate::framework::{
     parts::*, time,
 };
 
-pub const HERE: &str = "/mail";
+const HERE: &str = "/mail";
+/// How long the page waits for a reading. A longer one goes on, and a later screen says what it brought.
+const AWAITED: Duration = Duration::from_secs(5);
 
 pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, list, look_up)
         .get_post("/mail/connect", |_| async { go(HERE) }, connect)
+        .post("/mail/check", check)
         .post("/mail/remove", remove)
 }
 
 /// The entry on the import screen.
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
     let mailboxes = context.items(ListMailboxes::new()).await?;
-    let names: Vec<_> = mailboxes.iter().map(|one| bdi(&one.mailbox)).collect();
     Ok(html! {
         section.part {
             (subheading("page-mailbox-title"))
-            @if names.is_empty() {
+            @if mailboxes.is_empty() {
                 (paragraph("page-mailbox-lead"))
                 (second_action_to(HERE, "page-mailbox-add"))
             } @else {
-                p { (msg!("page-mailbox-connected", mailboxes = all_of(&names))) }
+                p { (msg!("page-mailbox-connected", mailboxes = all_names(mailboxes.iter().map(|one| &one.mailbox)))) }
                 (link_line(HERE, "page-mailbox-see"))
             }
         }
@@ -51,8 +57,7 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
 async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> PageResult {
     let mailboxes = context.items(ListMailboxes::new()).await?;
-    let label = say("page-mailbox-address");
-    let address = Field { name: "mailbox", label, kind: "email", complete: "email", value: typed };
+    let address = Field { kind: "email", complete: "email", ..Field::text("mailbox", "page-mailbox-address", typed) };
     let (lead, add) = if mailboxes.is_empty() {
         ("page-mailbox-lead", "page-mailbox-add")
     } else {
@@ -64,7 +69,7 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
         @if !mailboxes.is_empty() { (ledger(&mailboxes, |one| row(context, one))) }
         (context.part_form(HERE, html! {
             (subheading(add))
-            @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
+            @if let Some(wrong) = &wrong { (wrong) }
             (address.checked(wrong.is_some()))
             (aside("page-mailbox-looks-up"))
             (submit("page-mailbox-next"))
@@ -74,14 +79,7 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
 
 fn row(context: &PageContext, one: &MailboxJson) -> Markup {
     let address = &one.mailbox;
-    let button = |to, label| {
-        context.actions_form(
-            to,
-            html! {
-                button.second name="mailbox" value=(address) { (with_unseen(label, address)) }
-            },
-        )
-    };
+    let button = |to, label| context.actions_form(to, value_button("mailbox", address, with_unseen(label, address)));
     html! {
         div.row {
             h2.name.yours { (bdi(address)) }
@@ -113,36 +111,35 @@ fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageErr
     let why = context.refusal(error)?;
     let has = |code: Code| matches!(error, ClientError::Answered(error) if error.code == code);
     Ok(html! {
-        @if has(Code::LoginRefused) { (bold_line("page-mailbox-mistyped")) }
-        p { (late(why)) }
-        @if has(Code::NeedsOauth) {
-            (paragraph("page-mailbox-thunderbird-folder"))
-            (link_line("/import?for=mail#folders", "page-collect-mail"))
+        div.note.bad #said role="alert" {
+            @if has(Code::LoginRefused) { (bold_line("page-mailbox-mistyped")) }
+            p { (late(why)) }
+            @if has(Code::NeedsOauth) {
+                (paragraph("page-mailbox-thunderbird-folder"))
+                (link_line("/import?for=mail#folders", "page-collect-mail"))
+            }
         }
     })
 }
 
 async fn look_up(context: PageContext, sent: FormData) -> PageResult {
     let mailbox = sent.one("mailbox");
-    match context.try_call(FindMailServers::new(mailbox)).await {
-        Ok(servers) => Ok(ask_password(&context, &servers, "", None)),
-        Err(ClientError::Answered(error)) if error.code == Code::NotFound => {
+    match context.try_call_or_none(FindMailServers::new(mailbox)).await {
+        Ok(servers) => {
             let unknown = MailServersJson { mailbox: mailbox.into(), user: mailbox.into(), ..Default::default() };
-            Ok(ask_password(&context, &unknown, "", None))
+            Ok(ask_password(&context, &servers.unwrap_or(unknown), "", None))
         }
         Err(error) => listed(&context, mailbox, Some(refusal(&context, &error)?)).await,
     }
 }
 
 fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wrong: Option<Markup>) -> Response {
-    let smtp = servers.smtp.as_deref().unwrap_or_default();
+    let smtp = servers.smtp.as_text();
     let named = [Server::parse(&servers.imap, Service::Imap), Server::parse(smtp, Service::Smtp)];
     let is_known = named[0].is_some();
-    let mut hosts: Vec<_> = named.into_iter().flatten().map(|server| server.host).collect();
-    hosts.dedup();
-    let hosts = all_of(hosts.iter().map(|host| bold(bdi(host))));
-    let label = say(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
-    let password = Field { name: "password", label, kind: "password", complete: "off", value: "" };
+    let hosts = all_of(named.iter().flatten().map(|server| &server.host).dedup().map(|host| bold(bdi(host))));
+    let label = if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" };
+    let password = Field { kind: "password", ..Field::text("password", label, "") };
     let settings = html! {
         (Field::text("imap", "page-mailbox-imap", &servers.imap))
         (Field::text("smtp", "page-mailbox-smtp", smtp))
@@ -162,10 +159,10 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
             }
         }
         (context.part_form("/mail/connect", html! {
-            @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
+            @if let Some(wrong) = &wrong { (wrong) }
             (hidden_field("mailbox", &servers.mailbox))
             @if servers.app_password { (hidden_field("app", "yes")) }
-            @if servers.connected { input type="hidden" name="connected" value={ (servers.imap) " " (smtp) }; }
+            @if servers.connected { (hidden_field("connected", format!("{} {smtp}", servers.imap))) }
             @if !is_known { (settings) }
             @if servers.app_password { (paragraph("mailbox-app-password")) }
             (password.checked(wrong.is_some()))
@@ -185,12 +182,12 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         .smtp(sent.some("smtp"))
         .user(sent.some("user"))
         .ca(sent.some("ca"));
-    let error = match context.try_call(request).await {
+    let refused = match context.try_call(request).await {
         Ok(saved) => {
             let id = if saved.last.is_some() { "mailbox-added-again" } else { "mailbox-added" };
             return Ok(context.done(HERE, msg!(id, mailbox)));
         }
-        Err(error) => error,
+        Err(error) => refusal(&context, &error)?,
     };
     let typed = MailServersJson {
         mailbox: mailbox.into(),
@@ -200,7 +197,29 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         app_password: sent.has("app"),
         connected,
     };
-    Ok(ask_password(&context, &typed, sent.one("ca"), Some(refusal(&context, &error)?)))
+    Ok(ask_password(&context, &typed, sent.one("ca"), Some(refused)))
+}
+
+/// Reads a mailbox at once.
+async fn check(context: PageContext, sent: FormData) -> Response {
+    let mailbox = sent.one("mailbox").to_owned();
+    context.say_next(msg!("page-mailbox-checking", mailbox = &mailbox));
+    let _ = tokio::time::timeout(AWAITED, tokio::spawn(locale().scope(read_and_tell(context, mailbox)))).await;
+    go(HERE)
+}
+
+async fn read_and_tell(context: PageContext, mailbox: String) {
+    match context.client.call_within(SyncMail::new().mailbox(mailbox), IMPORT_DEADLINE).await {
+        Ok(synced) => context.say_next(html! {
+            @for MailSyncedJson { mailbox, new, skipped } in &synced.items {
+                @let is_nothing = *new == MailNewJson::default();
+                (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mailbox, mails = new.mails))
+                @for one in skipped { br; (msg!(one.why.message(), where = &one.place)) }
+            }
+        }),
+        // The next screen says why, so this one is not needed.
+        Err(error) => drop(context.refused(HERE, &error)),
+    }
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {

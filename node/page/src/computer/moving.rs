@@ -1,6 +1,6 @@
 //! Screens that change the person's address, and show which companies have received it.
 
-use allod_api::{FieldJson, PeerJson, ReadFields, Text};
+use allod_api::{FieldJson, PeerJson, ReadFields};
 use allod_messages::{
     rights::correct_path,
     things::{self, ME, of_fields},
@@ -10,7 +10,7 @@ use maud::{Markup, html};
 use crate::{
     computer::letters::moving,
     framework::{
-        FormData, Holding, Lent, PageContext, PageError, PageResult, Routes, Tab, bdi, company, covers, go,
+        FormData, Holding, Lent, PageContext, PageError, PageResult, Routes, Tab, bdi, company, covers, go, own_detail,
         own_details, parts::*, take_back_path, texts, time,
     },
     screens::{editing::write, today::address_fields},
@@ -42,19 +42,13 @@ fn address(mine: &[FieldJson]) -> String {
     of_fields(&locale(), fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
-fn country(mine: &[FieldJson]) -> &str {
-    mine.iter().find(|field| field.path == format!("{ME}/country")).map_or("", |field| field.value.as_text())
-}
-
-/// The companies that have some of the address.
-fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
-    lent.having(|selector| paths.iter().any(|path| covers(selector, path)))
-}
-
-/// The companies that have the address and are not kept up to date.
-fn left_behind(lent: &Lent, paths: &[String], following: &[Holding]) -> Vec<String> {
-    let peers = holders(lent, paths).into_iter().map(|holding| holding.peer);
-    peers.filter(|peer| following.binary_search_by(|other| other.peer.cmp(peer)).is_err()).collect()
+/// The companies that have some of the address: those that are kept up to date, and the names of the others.
+fn holders(lent: &Lent, paths: &[String]) -> (Vec<Holding>, Vec<String>) {
+    let is_moved = |selector: &str| paths.iter().any(|path| covers(selector, path));
+    let following = lent.following().having(is_moved);
+    let peers = lent.having(is_moved).into_iter().map(|holding| holding.peer);
+    let others = peers.filter(|peer| following.binary_search_by(|other| other.peer.cmp(peer)).is_err()).collect();
+    (following, others)
 }
 
 fn keep_the_old(peers: &[String]) -> Markup {
@@ -68,9 +62,9 @@ async fn first(context: PageContext) -> PageResult {
 async fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
     let paths = moved(context, &mine).await?;
-    let (now, holders) = (address(&mine), holders(&lent.following(), &paths));
+    let (now, (holders, left)) = (address(&mine), holders(&lent, &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let by_letter = moving::choices(context, &following, country(&mine), sent).await?;
+    let by_letter = moving::choices(context, &following, own_detail(&mine, "country"), sent).await?;
     context.question(Tab::Today, "page-move-title").show(html! {
         (back("/", "page-place-today"))
         div.top {
@@ -82,17 +76,11 @@ async fn form(context: &PageContext, sent: &FormData) -> PageResult {
         }
         (context.form("/move", html! {
             div.part { (address_fields(FIELDS.map(|name| sent.one(name)))) (moving::day(sent)) }
-            section.part hidden[self::holders(&lent, &paths).is_empty()] {
+            section.part hidden[holders.is_empty() && left.is_empty()] {
                 h2 { (msg!("page-move-who", count = holders.len())) }
-                ul.ledger {
-                    @for holding in context.paged(&holders) {
-                        li {
-                            (dated_row(bdi(&holding.peer), locale().until(holding.until)))
-                        }
-                    }
-                }
+                (ledger(context.paged(&holders), |one| dated_row(bdi(&one.peer), locale().until(one.until))))
                 (context.pager(holders.len()))
-                (keep_the_old(&left_behind(&lent, &paths, &holders)))
+                (keep_the_old(&left))
                 @if let Some(holding) = holders.first() {
                     @let path = if holders.len() == 1 {
                         take_back_path(&holding.peer, &paths)
@@ -110,15 +98,11 @@ async fn form(context: &PageContext, sent: &FormData) -> PageResult {
 
 async fn change(mut context: PageContext, sent: FormData) -> PageResult {
     let paths = moved(&context, &own_details(&context).await?).await?;
-    let fields: Vec<(String, &str)> =
-        paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
+    let fields = Vec::from_iter(paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))));
     // Half an address would send somebody's parcel to a street in another city.
-    if fields.iter().any(|(_, value)| value.is_empty()) {
-        context.said = Some(say("page-move-whole"));
-        return form(&context, &sent).await;
-    }
-    if moving::lacks_day(&context, &sent).await? {
-        context.said = Some(say("letter-move-which-day"));
+    let is_partial = fields.iter().any(|(_, value)| value.is_empty());
+    if is_partial || moving::lacks_day(&context, &sent).await? {
+        context.said = Some(say(if is_partial { "page-move-whole" } else { "letter-move-which-day" }));
         return form(&context, &sent).await;
     }
     write(&context, &fields, "/move/sent").await?;
@@ -130,27 +114,27 @@ async fn sent(context: PageContext) -> PageResult {
     let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
 
     let paths = moved(&context, &mine).await?;
-    let holders = holders(&lent.following(), &paths);
+    let (now, (holders, left)) = (address(&mine), holders(&lent, &paths));
     let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
     let peers = crate::peers::views(&context, &names).await?;
     let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
-    let (now, left) = (address(&mine), left_behind(&lent, &paths, &holders));
     let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at);
     let (by_letter, unaddressed) = moving::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event reports that a company has received a value.
     let is_on_its_way = peers.iter().any(|peer| !has_it(peer) && peer.is_within_reach());
     let have = peers.iter().filter(|peer| has_it(peer)).count();
+    let title = if holders.is_empty() && !by_letter.is_empty() {
+        say(msg!("letter-move-title", count = by_letter.len()))
+    } else if holders.is_empty() && !unaddressed.is_empty() {
+        say("letter-move-saved")
+    } else {
+        let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
+        say(msg!(id, have, count = holders.len()))
+    };
     context.question(Tab::Today, "page-move-title").show(html! {
         div.top {
-            @if holders.is_empty() && !by_letter.is_empty() {
-                h1 { (msg!("letter-move-title", count = by_letter.len())) }
-            } @else if holders.is_empty() && !unaddressed.is_empty() {
-                h1 { (say("letter-move-saved")) }
-            } @else {
-                @let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
-                h1 { (msg!(id, have, count = holders.len())) }
-            }
+            h1 { (title) }
             p.lead { @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
@@ -173,7 +157,7 @@ async fn sent(context: PageContext) -> PageResult {
         @for peer in &left {
             (link_line(correct_path(peer, ME), say_about("letter-send-details", peer)))
         }
-        (moving::public_bodies(country(&mine)))
+        (moving::public_bodies(own_detail(&mine, "country")))
         div.actions {
             (button_to("/", "page-back-today"))
             @if have < names.len() { (link_to("/move/sent", "page-look-again")) }

@@ -13,6 +13,7 @@ use allod_messages::{
     },
     record_text::text_in,
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
@@ -31,11 +32,6 @@ pub fn routes() -> Routes {
     Routes::new().get("/payments", payments)
 }
 
-/// Returns the URL with the screen's own choices and this period.
-fn address(context: &PageContext, period: Period) -> Url {
-    CHOICES.iter().fold(period.on(Url::new("/payments")), |url, name| url.with_some(name, context.query.some(name)))
-}
-
 async fn payments(context: PageContext) -> PageResult {
     let query = &context.query;
     let end = |name| query.one(name).parse().ok();
@@ -50,11 +46,16 @@ async fn payments(context: PageContext) -> PageResult {
     };
     let lines = found.totals.iter().map(|total| total.count + total.refunds).sum::<u64>();
     let category = query.some("category").filter(|_| refusal.is_none());
-    let payees = &found.payees;
+    let (flow, payees) = (category.map_or(Flow::Spending, Flow::of), &found.payees);
+    let explanation = match flow {
+        Flow::Spending => "payments-note",
+        Flow::Income => "payments-note-income",
+        Flow::LeftOut => "insights-left-out-guessed",
+    };
     context.screen(Tab::Data, "insights-column-payments").show(html! {
         (back(period.insights(), "insights-place"))
         div.top {
-            h1 { (title(&found.totals, category, period)) }
+            h1 { (title(&found.totals, flow, period)) }
             @if let Some(why) = &refusal { p role="alert" { (late(why)) } }
             @if category.is_some_and(|category| category != INCOME) || !payees.is_empty() {
                 p.lead {
@@ -72,7 +73,7 @@ async fn payments(context: PageContext) -> PageResult {
             div.part {
                 (table(&context, "payments-caption", &found.items, &found.totals))
                 (context.pager_by(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
-                (footnote(explanation(category)))
+                (footnote(explanation))
             }
         }
         @if let [payee] = &payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
@@ -80,23 +81,14 @@ async fn payments(context: PageContext) -> PageResult {
     })
 }
 
-fn title(totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
+fn title(totals: &[PaymentsTotalJson], flow: Flow, period: Period) -> Markup {
     let (amount, is_negative) = unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
     let when = period.words(&locale());
-    match category.map_or(Flow::Spending, Flow::of) {
+    match flow {
         _ if totals.is_empty() => say("payments-title-none"),
         Flow::Spending => period.spent(&locale(), amount, is_negative),
         Flow::Income => say(msg!("payments-title-income", amount, when)),
         Flow::LeftOut => say(msg!("payments-title-left-out", amount, when)),
-    }
-}
-
-/// The id of the sentence that says how these payments were chosen.
-fn explanation(category: Option<&str>) -> &'static str {
-    match category.map_or(Flow::Spending, Flow::of) {
-        Flow::Spending => "payments-note",
-        Flow::Income => "payments-note-income",
-        Flow::LeftOut => "insights-left-out-guessed",
     }
 }
 
@@ -106,12 +98,14 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
     let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
     let near: Vec<Period> =
         [1, 0, -1].into_iter().filter_map(|steps| period.earlier(steps)).filter(has_begun).collect();
+    let chosen = |url: Url, name| url.with_some(name, context.query.some(name));
     html! {
         @if near.len() > 1 {
             nav.local aria-label=(say_text("insights-choose")) {
                 @for other in near {
                     @let name = html! { span.sentence { (other.name(&locale()).unwrap_or_default()) } };
-                    (nav_link(address(context, other), other == period, name))
+                    @let url = CHOICES.into_iter().fold(other.on(Url::new("/payments")), chosen);
+                    (nav_link(url, other == period, name))
                 }
             }
         }
@@ -159,8 +153,8 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
 
 /// Renders these `transaction` records with their payees and categories. Amounts have the bank's own sign.
 pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> Result<Markup, PageError> {
-    let days: Option<Vec<Date>> = records.iter().map(|one| text_in(&one.fields, "date").parse().ok()).collect();
-    let days = days.unwrap_or_default();
+    let days: Vec<Date> =
+        records.iter().map(|one| text_in(&one.fields, "date").parse()).try_collect().unwrap_or_default();
     // A time may fall on another day here than where it was written.
     let since = days.iter().min().and_then(|day| day.yesterday().ok());
     let period = Period { since, until: days.iter().max().and_then(|day| day.tomorrow().ok()) };
@@ -180,7 +174,7 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
             label: label(["counterparty", "description"].map(text)),
         }
     };
-    Ok(table(context, "payments-caption-all", &records.iter().map(row).collect::<Vec<_>>(), &[]))
+    Ok(table(context, "payments-caption-all", &records.iter().map(row).collect_vec(), &[]))
 }
 
 /// Renders a link to the payments to those whom a search names, if there are any.

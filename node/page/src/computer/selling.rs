@@ -16,17 +16,14 @@ use allod_messages::{
     selling, things,
 };
 use allod_protocol::model::market::{Category, ComputedAnswer};
-use axum::response::Response;
 use maud::{Markup, Render, html};
 
-use self::{
-    draft::Rest,
-    form::{Form, Wrong},
-};
+use self::{draft::Rest, form::Form};
 use crate::{
     computer::{
         customers::link,
         offer_file::{Criterion, OfferFile},
+        offer_form::Mistake,
     },
     framework::{
         Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local, nothing_there,
@@ -125,8 +122,7 @@ fn row(offer: &OwnOfferJson) -> Markup {
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
-    let request = ListOwnOffers::new().limit(LINES).after(asked.some("after"));
-    let page = context.call(request).await?;
+    let page = context.call(ListOwnOffers::new().limit(LINES).after(asked.some("after"))).await?;
     context.screen(Tab::Offers, "offers-place-all").show(html! {
         div.top {
             h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
@@ -134,10 +130,17 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
             (aside("offers-all-how"))
         }
         (ledger(&page.items, row))
-        @if let Some(next) = &page.next {
-            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (say("page-more")) } }
-        }
+        (more(Url::new(ALL), page.next))
     })
+}
+
+/// Links to the next page of a list, if there is one.
+fn more(list: Url, next: Option<String>) -> Markup {
+    html! {
+        @if let Some(next) = next {
+            p { a rel="next" href=(list.with("after", &next).as_str()) { (say("page-more")) } }
+        }
+    }
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -214,7 +217,7 @@ fn criterion(one: &Criterion) -> Markup {
         .bounds()
         .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
         .chain(one.is.iter().map(|is| ("is", things::read(&locale(), is))))
-        .map(|(bound, value)| say(msg!(format!("offers-bound-{bound}"), value)));
+        .map(|(bound, value)| msg!(format!("offers-bound-{bound}"), value));
     let (label, bounds) = (answers::label(lang(), answer), all_of(bounds));
     let unit = format!("offers-unit-{}", answers::key(answer));
     html! {
@@ -227,7 +230,7 @@ fn criterion(one: &Criterion) -> Markup {
 async fn new(context: PageContext, asked: FormData) -> PageResult {
     let selling = selling(&context).await?;
     if let Some(category) = Category::parse(asked.one("category")) {
-        return Ok(writing(&context, None, category, &form::empty(&selling, ""), None));
+        return writing(&context, None, category, &form::empty(&selling, ""), None);
     }
     context.question(Tab::Offers, "offers-write").show(html! {
         (back(OFFERS, "offers-place-standing"))
@@ -236,7 +239,7 @@ async fn new(context: PageContext, asked: FormData) -> PageResult {
                 (title_legend("offers-which-category"))
                 @for word in Category::ALL.map(Category::as_str) {
                     (Choice::radio("category", word, word).required(true)
-                        .label(html! { (selling::category(lang(), word)) }))
+                        .label(selling::category(lang(), word).render()))
                 }
             }
             (submit("offers-go-on"))
@@ -250,14 +253,14 @@ fn writing(
     former: Option<&OwnOfferJson>,
     category: Category,
     sent: &FormData,
-    wrong: Option<&Wrong>,
-) -> Response {
+    wrong: Option<&Mistake>,
+) -> PageResult {
     let form = Form { category, sent, rest: &rest_of(former), wrong, is_quote: false };
     let (title, action) = match former {
         Some(former) => ("offers-change", path(&former.offer).word("change")),
         None => ("offers-write", path("new")),
     };
-    context.question(Tab::Offers, title).bad_request_if(wrong.is_some()).response(html! {
+    context.question(Tab::Offers, title).bad_request_if(wrong.is_some()).show(html! {
         (back(OFFERS, "offers-place-standing"))
         div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
         (form.alert())
@@ -284,7 +287,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 async fn edit(context: PageContext, id: String) -> PageResult {
     let former = fetch(&context, &id).await?;
     let (sent, _) = draft::filled(category_of(&former), OfferFile::of(&former));
-    Ok(writing(&context, Some(&former), category_of(&former), &sent, None))
+    writing(&context, Some(&former), category_of(&former), &sent, None)
 }
 
 async fn change(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -299,19 +302,19 @@ async fn publish(
     sent: &FormData,
 ) -> PageResult {
     let name = sent.one("name");
-    let again = |wrong: Wrong| Ok(writing(context, former, category, sent, Some(&wrong)));
+    let again = |wrong| writing(context, former, category, sent, Some(&wrong));
     // The same name would replace another offer, which nobody expects of this form.
     let is_renamed = former.is_none_or(|former| former.name != name);
     if is_renamed && selling(context).await?.standing.iter().any(|other| other.name == name) {
-        return again(Wrong::at("name", "offers-wrong-taken"));
+        return again(Mistake::at("name", "offers-wrong-taken"));
     }
-    let Some(file) = draft::file(category, sent, rest_of(former)) else { return again(Wrong::of("hours", "")) };
+    let Some(file) = draft::file(category, sent, rest_of(former)) else { return again(form::mistake("hours", "")) };
     if file.areas.is_none() {
-        return again(Wrong::of("areas", ""));
+        return again(form::mistake("areas", ""));
     }
     let offer = match context.try_call(PublishOffer::new(file.to_json())).await {
         Ok(offer) => offer,
-        Err(error) => return again(Wrong::refused(context, &error)?),
+        Err(error) => return again(form::refused(context, &error)?),
     };
     if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
         context.call(WithdrawOffer::new(&former.offer)).await?;

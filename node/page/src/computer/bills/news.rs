@@ -28,25 +28,21 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     new.sort_by_key(|bill| !bill.warnings.is_empty());
 
     let mut items: Vec<Item> = due.iter().take(NAMED_MAX).map(|bill| due_item(reader, bill)).collect();
-    items.extend(new.iter().take(NAMED_MAX).map(|bill| {
-        let item = with_amount(bill, Rank::NewBill, "documents-news-new");
-        with_notice(bill, item, "documents-notice-new")
-    }));
-    let unnamed = overdue - new.iter().take(NAMED_MAX).filter(is_overdue).count();
+    let new_item = |bill| item(bill, Rank::NewBill, "documents-news-new", Some("documents-notice-new"));
+    items.extend(new.iter().take(NAMED_MAX).map(new_item));
+    let more_due =
+        due.len().saturating_sub(NAMED_MAX) + overdue - new.iter().take(NAMED_MAX).filter(is_overdue).count();
+    let more_new = new.len().saturating_sub(NAMED_MAX);
     let waiting = all.iter().filter(|one| one.waiting).count();
-    for (count, rank, [title, line], link) in [
-        (due.len().saturating_sub(NAMED_MAX) + unnamed, Rank::Waits, MORE_DUE, "/documents?due=true"),
-        (new.len().saturating_sub(NAMED_MAX), Rank::NewBill, MORE_NEW, "/documents"),
-        (waiting, Rank::Waits, WAITING, "/documents?waiting=true"),
+    for (count, rank, title, line, link) in [
+        (more_due, Rank::Waits, "documents-news-more-due", "documents-news-see", "/documents?due=true"),
+        (more_new, Rank::NewBill, "documents-news-more-new", "documents-news-see", "/documents"),
+        (waiting, Rank::Waits, "documents-news-waiting", "documents-waiting-why", "/documents?waiting=true"),
     ] {
         items.extend((count > 0).then(|| Item::new(rank, msg!(title, count), link, line)));
     }
     Ok(items)
 }
-
-const MORE_DUE: [&str; 2] = ["documents-news-more-due", "documents-news-see"];
-const MORE_NEW: [&str; 2] = ["documents-news-more-new", "documents-news-see"];
-const WAITING: [&str; 2] = ["documents-news-waiting", "documents-waiting-why"];
 
 /// The days until its due day, unless it is sure that the user need not pay it.
 fn days_left(bill: &Worded<'_>) -> Option<i64> {
@@ -68,16 +64,15 @@ fn is_new(bill: &Worded<'_>) -> bool {
         && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
 }
 
-fn with_amount(bill: &Worded<'_>, rank: Rank, title: &str) -> Item {
-    let item = Item::new(rank, bill.say(title), bill.path(), bill.line());
-    bill.shown("amount").into_iter().fold(item, |item, amount| item.end(amount.render()))
-}
-
-/// A notification has no room for a warning, so a bill with one gets none.
-fn with_notice(bill: &Worded<'_>, item: Item, id: &'static str) -> Item {
-    match bill.warnings.is_empty() {
-        true => item.notice(id, "documents-notice-line"),
-        false => item,
+fn item(bill: &Worded<'_>, rank: Rank, title: &str, notice: Option<&'static str>) -> Item {
+    let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line());
+    if let Some(amount) = bill.shown("amount") {
+        item = item.end(amount.render());
+    }
+    match notice {
+        // A notification has no room for a warning, so a bill with one gets none.
+        Some(id) if bill.warnings.is_empty() => item.notice(id, "documents-notice-line"),
+        _ => item,
     }
 }
 
@@ -85,14 +80,13 @@ fn due_item(reader: &Reader, bill: &Worded<'_>) -> Item {
     // Calling a bill due that seems to be a direct debit could get it paid twice.
     if !bill.warnings.is_empty() || bill.direct_debit {
         let look = second_button_to(bill.path(), "documents-look");
-        return with_amount(bill, Rank::Waits, "documents-news-check").actions(look);
+        return item(bill, Rank::Waits, "documents-news-check", None).actions(look);
     }
     let paid = html! {
-        form method="post" action=(reader.to(format!("{}/paid", bill.path()))) {
+        form method="post" action=(reader.to(bill.path() + "/paid")) {
             (hidden_field("then", "/"))
             (second_button("documents-mark-paid"))
         }
     };
-    let item = with_amount(bill, Rank::Due, "documents-news-due").actions(paid);
-    with_notice(bill, item, "documents-notice-due")
+    item(bill, Rank::Due, "documents-news-due", Some("documents-notice-due")).actions(paid)
 }

@@ -3,12 +3,10 @@
 use allod_api::{
     CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, TariffJson, Url, WishJson,
 };
-use allod_formats::{
-    offer::facts::{self, Fact},
-    time_text::parse_duration,
-};
+use allod_formats::{offer::facts, time_text::parse_duration};
 use allod_messages::{buying, things};
 use allod_protocol::model::{market::ComputedAnswer, value::Type};
+use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
@@ -18,31 +16,24 @@ use super::{
 };
 use crate::framework::{PageContext, bdi, marked, parts::*};
 
-/// The rows that at least one of the offers on a screen fills.
-pub struct Rows {
-    facts: Vec<&'static Fact>,
-    has_other_facts: bool,
-    has_criteria: bool,
-    has_sellers: bool,
-}
-
-impl Rows {
-    pub fn of(wish: &WishJson, offers: &[ComparedJson]) -> Self {
-        let known = wish.category.known().map(facts::of).unwrap_or_default();
-        let names = Vec::from_iter(offers.iter().flat_map(|offer| offer.facts.keys()));
-        Self {
-            facts: known.iter().filter(|fact| names.contains(&&fact.name)).collect(),
-            has_other_facts: names.iter().any(|name| known.iter().all(|fact| fact.name != **name)),
-            has_criteria: offers.iter().any(|offer| !offer.requires.is_empty()),
-            has_sellers: offers.iter().any(|offer| !offer.is_typed()),
-        }
-    }
-}
-
-pub fn card(context: &PageContext, wish: &WishJson, rows: &Rows, offer: &ComparedJson, is_lowest: bool) -> Markup {
+/// Renders one of the offers `shown`, with the rows that at least one of them fills.
+pub fn card(
+    context: &PageContext,
+    wish: &WishJson,
+    shown: &[ComparedJson],
+    offer: &ComparedJson,
+    is_lowest: bool,
+) -> Markup {
+    let known = wish.category.known().map(facts::of).unwrap_or_default();
+    let is_other = |name: &String| known.iter().all(|fact| fact.name != *name);
+    let names = || shown.iter().flat_map(|offer| offer.facts.keys());
     let unstated = || soft("wishes-page-unstated");
     let if_stated = |value: Markup| if offer.is_typed() { unstated() } else { value };
-    let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| rows.facts.iter().all(|row| row.name != **name)));
+    let terms = match offer.takes_terms {
+        Some(true) => say("wishes-offer-takes-terms"),
+        _ => bold("wishes-offer-against-terms"),
+    };
+    let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| is_other(name)));
     html! {
         li.offer {
             div {
@@ -55,11 +46,11 @@ pub fn card(context: &PageContext, wish: &WishJson, rows: &Rows, offer: &Compare
             }
             dl {
                 (detail("wishes-page-row-price", tariff(&offer.tariff)))
-                @for fact in &rows.facts {
+                @for fact in known.iter().filter(|fact| names().contains(&fact.name)) {
                     @let value = offer.facts.get(&fact.name).map(|value| stated(offer, fact.of, value));
                     (detail(fact.label(lang()).render(), value.unwrap_or_else(unstated)))
                 }
-                @if rows.has_other_facts {
+                @if names().any(is_other) {
                     (detail("wishes-page-row-other", html! {
                         @if others.is_empty() { (unstated()) }
                         @for (name, value) in &others {
@@ -67,10 +58,12 @@ pub fn card(context: &PageContext, wish: &WishJson, rows: &Rows, offer: &Compare
                         }
                     }))
                 }
-                @if rows.has_criteria { (detail("wishes-page-row-criteria", criteria(offer))) }
-                @if rows.has_sellers {
+                @if shown.iter().any(|offer| !offer.requires.is_empty()) {
+                    (detail("wishes-page-row-criteria", criteria(offer)))
+                }
+                @if !shown.iter().all(ComparedJson::is_typed) {
                     (detail("wishes-page-row-learns", if_stated(learns(offer))))
-                    (detail("wishes-page-row-terms", if_stated(terms(offer))))
+                    (detail("wishes-page-row-terms", if_stated(terms)))
                     (detail("wishes-page-row-origin", origin(offer)))
                 }
             }
@@ -126,7 +119,7 @@ fn tariff(tariff: &TariffJson) -> Markup {
         @for rate in &tariff.rates {
             @let hours = if rate.is_by_meter() { &meter } else { &rate.hours };
             @let hours = Some(hours.as_str()).filter(|hours| *hours != "00:00-00:00" || rate.days.is_empty());
-            @let when = Vec::from_iter(rate.days.iter().filter_map(day).chain(hours)).join(" ");
+            @let when = rate.days.iter().filter_map(day).chain(hours).join(" ");
             @let zone = tariff.zone.as_deref().filter(|_| !rate.is_by_meter());
             @let when = buying::with_zone(lang(), when, zone);
             p { (msg!("wishes-price-rate", price = price(rate.kwh), when)) }
@@ -145,7 +138,7 @@ fn stated(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
 
 /// What a criterion is about, and what it wants.
 pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
-    let bound = |id: &str, number: &OfferNumber| {
+    let bound = |id: &str, number: OfferNumber| {
         let digits = &number.to_string();
         let figure = match ComputedAnswer::parse(&one.answer) {
             Some(ComputedAnswer::EnergyYearly) => format!("{}\u{a0}kWh", locale().amount(digits)),
@@ -157,11 +150,13 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
         };
         say(msg!(id, number = figure))
     };
-    let mut wanted = Vec::from_iter(one.min.iter().map(|min| bound("wishes-needs-min", min)));
-    wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
-    wanted.extend(one.is.iter().map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)));
+    let wanted = chain!(
+        one.min.map(|min| bound("wishes-needs-min", min)),
+        one.max.map(|max| bound("wishes-needs-max", max)),
+        one.is.as_ref().map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)),
+    );
     let label = buying::answer(lang(), &one.answer, &Value::Null).0;
-    html! { (bdi(&label)) (say("label-colon")) (all_of(&wanted)) }
+    html! { (bdi(&label)) (say("label-colon")) (all_of(wanted)) }
 }
 
 fn criteria(offer: &ComparedJson) -> Markup {
@@ -205,13 +200,6 @@ fn learns(offer: &ComparedJson) -> Markup {
     }
 }
 
-fn terms(offer: &ComparedJson) -> Markup {
-    match offer.takes_terms {
-        Some(true) => say("wishes-offer-takes-terms"),
-        _ => bold("wishes-offer-against-terms"),
-    }
-}
-
 /// Who vouches for the offer's company, and until when it holds.
 pub fn origin(offer: &ComparedJson) -> Markup {
     let id = match offer.via.known() {
@@ -225,9 +213,7 @@ pub fn origin(offer: &ComparedJson) -> Markup {
         @if offer.checked_by.is_some() { (bold_line(bdi(&offer.from))) }
         p.small {
             (say_about(id, seller(offer)))
-            @if let Some(valid) = offer.valid {
-                " " (msg!("wishes-offer-valid", day = valid))
-            }
+            @if let Some(day) = offer.valid { " " (msg!("wishes-offer-valid", day)) }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The question before a choice, with all that the company would learn.
 
-use allod_api::{ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Url};
+use allod_api::{ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Text, Url, to_texts};
 use allod_client::ClientError;
 use allod_messages::{
     answers, buying, terms,
@@ -14,19 +14,17 @@ use super::{
     parts::{self, path, seller},
 };
 use crate::{
+    computer::answers::not_computed,
     framework::{
         Field, FormData, PageContext, PageError, PageResult, Tab, bdi, go, lent_row, marked, mention_own, parts::*,
         texts,
     },
+    rights::new::hidden,
     terms::numbered,
 };
 
 fn request(id: &str, sent: &FormData) -> ChoiceRequest {
     ChoiceRequest { wish: Some(id.to_owned()), terms: sent.some("terms").map(str::to_owned), only: None, digest: None }
-}
-
-fn here(id: &str, sent: &FormData) -> Url {
-    path(id).word("choose").with("offer", sent.one("offer")).with_some("terms", sent.some("terms"))
 }
 
 /// Leads back to the wish with the reason, in which things and terms have their names in place of their codes.
@@ -49,21 +47,22 @@ fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError
 }
 
 pub async fn question(context: PageContext, id: String, wanted: FormData) -> PageResult {
-    let home = path(&id);
     let preview = context.try_call(PreviewChoice::new(wanted.one("offer"), request(&id, &wanted))).await;
     let preview = preview.map_err(|error| refused(&context, &id, error))?;
     let (offer, from) = (&preview.offer, seller(&preview.offer));
-    context.question(Tab::Buy, msg!("wishes-page-choose-title", peer = from)).show(html! {
-        (back(&home, "wishes-page-back"))
+    let here = path(&id).word("choose").with("offer", wanted.one("offer")).with_some("terms", wanted.some("terms"));
+    let title = msg!("wishes-page-choose-title", peer = from);
+    context.question(Tab::Buy, &title).show(html! {
+        (back(path(&id), "wishes-page-back"))
         // What the user agrees to must not change while they read it.
         div.top data-still {
-            h1 { (say_about("wishes-page-choose-title", from)) }
+            h1 { (title) }
             @if offer.name != offer.from { p.lead { (quoted(&offer.name)) } }
             div.tight { (price(offer, false)) }
             div.soft { (origin(offer)) }
         }
         @if !preview.values.is_empty() { (lent(&preview)) }
-        @if !preview.missing.is_empty() { (missing(&context, &preview, &here(&id, &wanted))) }
+        @if !preview.missing.is_empty() { (missing(&context, &preview, &here)) }
         (learned(&preview))
         @if !preview.clauses.is_empty() {
             section.part {
@@ -83,14 +82,14 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
                 p { (msg!("wishes-asks-markets", markets = parts::markets(&preview.markets))) }
             }
             @for one in &preview.watched {
-                @let peer = marked(bdi(one.peer.as_deref().unwrap_or_default()));
+                @let peer = marked(bdi(one.peer.as_text()));
                 (bold_line(msg!("wishes-watched", market = &one.market, peer)))
             }
             @if !offer.asks.is_empty() { p { (say_about("wishes-page-may-remember", from)) } }
             (paragraph("wishes-page-choice-closes"))
         }
         form.part #choose method="post" action=(context.to(path(&id).word("choose"))) {
-            @for name in ["offer", "terms"] { (hidden_field(name, wanted.one(name))) }
+            (hidden(&wanted, &["offer", "terms"]))
             (hidden_field("digest", &preview.digest))
             @if !preview.delicate.is_empty() {
                 @for path in offer.asks.iter().filter(|path| !preview.delicate.contains(path)) {
@@ -101,7 +100,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
             (paragraph("wishes-page-outside"))
             div.actions {
                 @if preview.missing.is_empty() { button { span { (say_about("wishes-page-choose-yes", from)) } } }
-                (second_button_to(&home, "wishes-page-back"))
+                (second_button_to(path(&id), "wishes-page-back"))
             }
         }
     })
@@ -134,15 +133,15 @@ fn lent(preview: &ChoicePreviewJson) -> Markup {
 
 /// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at the end of the screen.
 fn to_tick(place: usize, thing: &Thing) -> Markup {
-    let paths = texts(&thing.selectors);
-    let is_income = paths == [ComputedAnswer::IncomeMonthly.as_str()];
+    let (id, paths) = (format!("only{place}"), &thing.selectors);
+    let is_income = *paths == [ComputedAnswer::IncomeMonthly.as_str()];
     let why = if is_income { "wishes-page-delicate-income" } else { "wishes-page-delicate" };
     html! {
         div.item {
-            input type="checkbox" id={ "only" (place) } form="choose" name="only" value=(paths.join(" ")) required;
-            label for={ "only" (place) } {
+            input type="checkbox" id=(id) form="choose" name="only" value=(paths.join(" ")) required;
+            label for=(id) {
                 span.what { (bdi(&thing.label)) } " " span.value { (marked(&thing.value)) } " "
-                span { (msg!(why, things = mention_own(&paths))) }
+                span { (msg!(why, things = mention_own(paths))) }
             }
         }
     }
@@ -187,12 +186,7 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
             } @else {
                 h2 { (msg!("wishes-page-missing", things = mention_own(&all))) }
             }
-            @if !computed.is_empty() {
-                p {
-                    (msg!("answers-ask-missing", things = mention_own(&computed))) " "
-                    (link_to("/answers", "answers-ask-see"))
-                }
-            }
+            (not_computed(&computed))
             @if !typed.is_empty() {
                 (context.part_form(Url::new("/set/again").with("then", here.as_str()), html! {
                     (paragraph("wishes-page-missing-how"))
@@ -205,10 +199,9 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
 }
 
 pub async fn choose(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let mut body = request(&id, &sent);
-    body.digest = Some(sent.one("digest").to_owned());
-    let only = Vec::from_iter(sent.all("only").into_iter().flat_map(str::split_whitespace).map(str::to_owned));
-    body.only = Some(only).filter(|only| !only.is_empty());
+    let only = to_texts(sent.all("only").into_iter().flat_map(str::split_whitespace));
+    let only = (!only.is_empty()).then_some(only);
+    let body = ChoiceRequest { only, digest: Some(sent.one("digest").into()), ..request(&id, &sent) };
     let chosen = context.try_call(ChooseOffer::new(sent.one("offer"), body)).await;
     chosen.map_err(|error| refused(&context, &id, error))?;
     Ok(go(path(&id)))

@@ -2,13 +2,14 @@
 
 use std::collections::HashSet;
 
-use allod_api::{CompareOffers, ComparedJson, ComparisonJson, TariffRateJson, Url, WishJson};
+use allod_api::{CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, TariffRateJson, Url, WishJson};
 use allod_messages::insights::figures::{day, measure, month};
+use itertools::Itertools;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    card::{Rows, card},
+    card::card,
     months,
     parts::{self, card_id, category_and_end, offers_here, path, problems, seller, standing},
     sources, tariff, visits,
@@ -21,16 +22,15 @@ const SHOWN: usize = 12;
 pub async fn screen(context: PageContext, id: String) -> PageResult {
     let mut comparison = offers_here(&context, &id).await?;
     // A market sees each visit, so it is not asked when the screen refreshes itself or turns a page.
-    if !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty() {
+    let asks_markets = !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty();
+    if asks_markets {
         comparison = context.call(CompareOffers::new(&id)).await?;
-        visits::note_markets(&context.page, &comparison);
     }
-    visits::note_seen(&context.page, &comparison);
+    let last_asked = visits::note(&context.page, &comparison, asks_markets);
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
-    let shown = items.get(context.skipped()..).unwrap_or_default();
-    let shown = &shown[..shown.len().min(SHOWN)];
-    let (rows, lowest) = (Rows::of(wish, shown), lowest(items));
+    let shown = context.paged(items).chunks(SHOWN).next().unwrap_or_default();
+    let lowest = lowest(items);
     let lacks = |what: &str| items.iter().any(|offer| offer.unpriced_because.as_deref() == Some(what));
     let uses_meter = items.iter().flat_map(|offer| &offer.tariff.rates).any(TariffRateJson::is_by_meter);
     let hours = if uses_meter { tariff::hours(&context).await? } else { String::new() };
@@ -53,12 +53,12 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
         @if uses_meter { (tariff::hours_form(&context, &id, &hours, lacks("no_off_peak") || hours.is_empty())) }
         @if !shown.is_empty() {
             ul.offers {
-                @for offer in shown { (card(&context, wish, &rows, offer, lowest == Some(&offer.offer))) }
+                @for offer in shown { (card(&context, wish, shown, offer, lowest == Some(&offer.offer))) }
             }
         }
         (context.pager_by(items.len(), SHOWN))
-        (footnotes(&context, &comparison))
-        @if let Some(chart) = months::section(&context, &comparison, shown) { (chart) }
+        (footnotes(&comparison, &last_asked))
+        (months::section(&context, &comparison, shown).unwrap_or_default())
         @if wish.is_open() { (ways(&comparison, companies)) }
         @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).word("close"), "wishes-page-close")) }
     })
@@ -77,9 +77,8 @@ fn is_comparable(offer: &ComparedJson) -> bool {
 
 /// The offer that is cheaper than all others which the user could have, if there are others.
 fn lowest(items: &[ComparedJson]) -> Option<&String> {
-    let mut comparable = Vec::from_iter(items.iter().filter(|offer| is_comparable(offer)));
-    comparable.sort_by_key(|offer| offer.price.as_ref().map(|price| price.number));
-    let [first, second, ..] = comparable[..] else { return None };
+    let comparable = items.iter().filter(|offer| is_comparable(offer));
+    let (first, second) = comparable.sorted_by_key(|offer| Some(offer.price.as_ref()?.number)).next_tuple()?;
     (first.price != second.price).then_some(&first.offer)
 }
 
@@ -89,15 +88,16 @@ fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
         let chosen = items.iter().find(|offer| offer.offer == choice.offer).map_or(choice.from.as_str(), seller);
         return say_about(if wish.is_waiting() { "wishes-page-waiting" } else { "wishes-page-chosen" }, chosen);
     }
-    let count = items.iter().filter(|offer| !offer.current).count();
-    let best = items.first().filter(|offer| is_comparable(offer) && wish.is_open());
-    match best.and_then(|best| Some((best, best.saves.as_ref()?))) {
-        Some((best, saves)) if saves.number > Decimal::ZERO => {
-            let id = if best.estimated { "wishes-page-saves-about" } else { "wishes-page-saves" };
-            say(msg!(id, peer = seller(best), saves = locale().money(saves.number, &saves.currency)))
-        }
-        _ => say(msg!("wishes-page-count", count)),
+    if let Some(best) = items.first()
+        && let Some(saves) = &best.saves
+        && wish.is_open()
+        && is_comparable(best)
+        && saves.number > Decimal::ZERO
+    {
+        let id = if best.estimated { "wishes-page-saves-about" } else { "wishes-page-saves" };
+        return say(msg!(id, peer = seller(best), saves = locale().money(saves.number, &saves.currency)));
     }
+    say(msg!("wishes-page-count", count = items.iter().filter(|offer| !offer.current).count()))
 }
 
 fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
@@ -119,7 +119,7 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
 }
 
 /// What the prices stand on, and which markets were asked.
-fn footnotes(context: &PageContext, ComparisonJson { usage, markets, blocked, wish, .. }: &ComparisonJson) -> Markup {
+fn footnotes(ComparisonJson { usage, markets, blocked, .. }: &ComparisonJson, last_asked: &[MarketUseJson]) -> Markup {
     let asked = Vec::from_iter(markets.iter().filter(|one| one.peer.is_none()).map(|one| &one.market));
     let first = |written: &str| month(&locale(), day(&format!("{written}-01")));
     html! {
@@ -130,7 +130,7 @@ fn footnotes(context: &PageContext, ComparisonJson { usage, markets, blocked, wi
                     p { (msg!("wishes-page-usage", kwh, days, from = first(&usage.from), to = first(&usage.to))) }
                 }
                 @if !asked.is_empty() { p { (msg!("wishes-page-reads", markets = parts::markets(asked))) } }
-                @if !markets.is_empty() { (problems(&visits::markets_at_last_visit(&context.page, wish))) }
+                @if !markets.is_empty() { (problems(last_asked)) }
                 @if *blocked > 0 { (link_line("/buy/sources", msg!("wishes-left-out", count = *blocked))) }
             }
         }

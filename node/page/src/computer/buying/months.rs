@@ -1,12 +1,13 @@
 //! The chart of what two offers would have cost the user, month by month.
 
-use allod_api::{ComparedJson, ComparisonJson};
-use allod_messages::insights::figures::{day, month, month_name};
+use allod_api::{ComparedJson, ComparisonJson, MonthCostJson};
+use allod_messages::insights::figures::{day, month};
+use itertools::{Itertools, chain};
 use maud::{Markup, html};
 
 use super::parts::{path, title};
 use crate::{
-    computer::insights::chart::{Chart, Column},
+    computer::insights::chart::{Chart, Column, short_month, titles},
     framework::{PageContext, bdi, parts::*},
 };
 
@@ -16,27 +17,25 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
     let base = comparison.items.iter().filter(has_months).min_by_key(|offer| !offer.current)?;
     let others = Vec::from_iter(shown.iter().filter(has_months).filter(|offer| offer.offer != base.offer));
     let other = others.iter().copied().min_by_key(|offer| offer.offer != context.query.one("chart"));
-    let pair = Vec::from_iter([base].into_iter().chain(other));
+    let pair = Vec::from_iter(chain([base], other));
     let column = |place: usize| {
-        let (first, is_partial) = (day(&format!("{}-01", base.months[place].month)), base.months[place].partial);
+        let MonthCostJson { month: written, partial, .. } = &base.months[place];
+        let first = day(&format!("{written}-01"));
         let long = month(&locale(), first);
         Column {
-            short: month_name(&locale(), "insights-months", first),
-            long: if is_partial { say_text(msg!("wishes-page-part-of", month = long)) } else { long },
+            short: short_month(first),
+            long: if *partial { say_text(msg!("wishes-page-part-of", month = long)) } else { long },
             values: pair.iter().map(|offer| offer.months.get(place).map(|month| month.cost.0)).collect(),
         }
     };
     let names = Vec::from_iter(pair.iter().map(|offer| title(offer)));
-    let mut notes = vec![say_text("wishes-page-chart-note")];
-    if base.months.iter().any(|month| month.partial) {
-        notes.push(say_text("wishes-page-chart-partial"));
-    }
+    let partial = base.months.iter().any(|month| month.partial).then_some("wishes-page-chart-partial");
     let chart = Chart {
         caption: say_text("wishes-page-chart"),
-        titles: [say_text("insights-column-month")].into_iter().chain(names.clone()).collect(),
+        titles: [titles(&["month"]), names.clone()].concat(),
         columns: (0..base.months.len()).map(column).collect(),
         average: None,
-        note: Some(notes.join(" ")),
+        note: Some(chain(["wishes-page-chart-note"], partial).map(say_text).join(" ")),
         written: &|amount| locale().money(amount, &base.tariff.currency),
     };
     let link = |offer: &ComparedJson| {

@@ -1,7 +1,7 @@
 //! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and `currency`.
 //! If the user is already looking in that category, it leads to that wish instead.
 
-use allod_api::{AddWish, ListTerms, ListWishes, Text, WishJson};
+use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson};
 use allod_core::country;
 use allod_formats::time_text::now;
 use allod_messages::{buying, terms::title};
@@ -9,25 +9,28 @@ use allod_protocol::{
     exchanges::wishes::WishState,
     model::market::{Area, Category},
 };
+use axum::response::Response;
 use maud::html;
 
-use super::parts::{Form, Mistake, path, typed_currency, typed_price, usual_currency};
-use crate::framework::{FormData, PageContext, PageResult, Tab, go, own_details, parts::*};
+use super::parts::{Form, passed_on, path, typed_currency, typed_price, usual_currency};
+use crate::{
+    computer::offer_form::Mistake,
+    framework::{FormData, PageContext, PageResult, Tab, go, own_detail, own_details, parts::*},
+};
 
 pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     let wishes = context.items(ListWishes::new()).await?;
     // Expired wishes are ignored, so that a new price rise gets a new one.
-    let lasts = |wish: &&WishJson| wish.state != WishState::Closed && now() < wish.until.0;
-    if let Some(wish) = wishes.iter().filter(lasts).find(|wish| wish.category.as_str() == wanted.one("category")) {
+    let lasts = |wish: &WishJson| wish.state != WishState::Closed && now() < wish.until.0;
+    if let Some(wish) = wishes.iter().find(|wish| lasts(wish) && wish.category.as_str() == wanted.one("category")) {
         return Ok(context.tell(path(&wish.intent), "wishes-page-exists"));
     }
     let mine = own_details(&context).await?;
-    let written = mine.iter().find(|field| field.path == "contact/me/country").map_or("", |one| one.value.as_text());
-    let area = Area::parse(country::code(written).unwrap_or(written)).map(|area| area.to_string()).unwrap_or_default();
+    let area = typed_area(own_detail(&mine, "country")).map(|area| area.to_string()).unwrap_or_default();
     let from = wanted.one("from");
     let text = wanted.some("from").map(|from| say_text(msg!("wishes-page-less-than", from)));
     let typed = FormData::of(&[
-        ("text", text.as_deref().unwrap_or_default()),
+        ("text", text.as_text()),
         ("category", wanted.one("category")),
         ("from", from),
         ("guessed", from),
@@ -41,11 +44,8 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
     let sets = context.items(ListTerms::new()).await?;
     let has_more = mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
     let form = Form::new(&mut context, typed, mistake);
-    let lang = lang();
-    let mut categories = vec![("", say_text("wishes-page-category-none"))];
-    categories.extend(Category::ALL.map(|one| (one.as_str(), buying::category(lang, one.as_str()))));
-    let mut terms = vec![("", say_text("wishes-page-terms-usual"))];
-    terms.extend(sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang))));
+    let categories = Category::ALL.map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
+    let terms = sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang())));
     context.question(Tab::Buy, "wishes-page-new-title").show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -54,10 +54,10 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
             @if typed.has("guessed") { (paragraph("wishes-page-guessed")) }
         }
         (context.form("/buy/new", html! {
-            (form.hidden(&["guessed"]))
+            (passed_on(typed, &["guessed"]))
             div.part {
                 (form.text("text", "wishes-page-text"))
-                (form.select("category", "wishes-page-category", categories))
+                (form.select("category", "wishes-page-category", "wishes-page-category-none", categories))
                 (form.text("area", "wishes-page-area"))
                 (form.text("from", "wishes-page-paid-now"))
                 details open[has_more] {
@@ -66,7 +66,7 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
                         (form.text("max", "wishes-page-max"))
                         (form.text("currency", "wishes-page-currency"))
                         (form.input("date", "until", "wishes-page-until"))
-                        (form.select("terms", "wishes-page-terms", terms))
+                        (form.select("terms", "wishes-page-terms", "wishes-page-terms-usual", terms))
                     }
                 }
                 (aside("wishes-page-new-markets"))
@@ -76,34 +76,39 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
     })
 }
 
+/// Reads an area's code, or a country's name.
+fn typed_area(text: &str) -> Option<Area> {
+    Area::parse(country::code(text).unwrap_or(text))
+}
+
 fn request(sent: &FormData) -> Result<AddWish, Mistake> {
-    let text = sent.some("text").ok_or_else(|| Mistake::of("text", "wishes-page-text-wrong"))?;
-    let category = sent.some("category").ok_or_else(|| Mistake::of("category", "wishes-page-category-wrong"))?;
-    let area = Area::parse(country::code(sent.one("area")).unwrap_or(sent.one("area")));
-    let area = area.ok_or_else(|| Mistake::of("area", "wishes-page-area-wrong"))?;
+    let text = sent.some("text").ok_or_else(|| Mistake::at("text", "wishes-page-text-wrong"))?;
+    let category = sent.some("category").ok_or_else(|| Mistake::at("category", "wishes-page-category-wrong"))?;
+    let area = typed_area(sent.one("area")).ok_or_else(|| Mistake::at("area", "wishes-page-area-wrong"))?;
     let most = |typed| {
-        let number = typed_price(typed, 2).ok_or_else(|| Mistake::of("max", "wishes-page-amount-wrong"))?;
+        let number = typed_price(typed, 2).ok_or_else(|| Mistake::at("max", "wishes-page-amount-wrong"))?;
         Ok(format!("{number} {}", typed_currency(sent)?))
     };
-    let until = |day| locale().end_of_day(day).ok_or_else(|| Mistake::of("until", "wishes-page-until-wrong"));
+    let until = |day| locale().end_of_day(day).ok_or_else(|| Mistake::at("until", "wishes-page-until-wrong"));
     let (max, until) = (sent.some("max").map(most).transpose()?, sent.some("until").map(until).transpose()?);
     Ok(AddWish { max, until, ..AddWish::new(text, category).area(area.as_str()).terms(sent.some("terms")) })
 }
 
 pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let added = match request(&sent) {
+    let mistake = match request(&sent) {
         Ok(request) => match context.try_call(request).await {
-            Ok(wish) => Ok(wish),
-            Err(error) => Err(Mistake::refused(&context, &error)?),
+            Ok(wish) => return Ok(added(&context, path(&wish.intent), &sent)),
+            Err(error) => Mistake::refused(&context, &error)?,
         },
-        Err(mistake) => Err(mistake),
+        Err(mistake) => mistake,
     };
-    let wish = match added {
-        Ok(wish) => wish,
-        Err(mistake) => return screen(context, &sent, Some(mistake)).await,
-    };
-    let Some(from) = sent.some("from") else { return Ok(go(path(&wish.intent))) };
+    screen(context, &sent, Some(mistake)).await
+}
+
+/// Leads to the new wish, or to the form for the price that the user pays now.
+fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
+    let Some(from) = sent.some("from") else { return go(wish) };
     let currency = sent.some("currency").filter(|_| sent.has("guessed"));
-    let next = path(&wish.intent).word("tariff").with("current", "yes").with("from", from);
-    Ok(context.done(next.with_some("currency", currency), "wishes-page-kept"))
+    let next = wish.word("tariff").with("current", "yes").with("from", from);
+    context.done(next.with_some("currency", currency), "wishes-page-kept")
 }

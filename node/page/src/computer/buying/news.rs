@@ -1,9 +1,8 @@
 //! News for Today: offers that the user has not looked at, and a choice that failed. No market is asked for it.
 
-use std::collections::BTreeSet;
-
 use allod_api::{CompareOffers, ListWishes};
 use allod_client::ClientError;
+use itertools::Itertools;
 
 use super::{
     parts::{card_id, path, seller, standing},
@@ -22,13 +21,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             continue;
         }
         let comparison = reader.call(CompareOffers::new(&wish.intent).offline(true)).await?;
-        let unseen = visits::unseen(reader.page(), &comparison);
-        let sellers = Vec::from_iter(BTreeSet::from_iter(unseen.iter().copied().map(seller)));
-        if sellers.is_empty() {
+        let unseen = visits::unseen(reader.page(), comparison);
+        if unseen.is_empty() {
             continue;
         }
-        let cards = BTreeSet::from_iter(unseen.iter().copied().map(card_id));
-        let title = msg!("wishes-page-news", count = cards.len(), text);
+        let sellers = unseen.iter().map(seller).sorted().dedup().collect_vec();
+        let title = msg!("wishes-page-news", count = unseen.iter().map(card_id).unique().count(), text);
         let line = locale().about_all("wishes-page-news-from", &sellers);
         let item = |rank| Item::new(rank, title, link, line).end(locale().until(wish.until.known()));
         // The user waits for a quote. A standing offer is no reason to disturb them.

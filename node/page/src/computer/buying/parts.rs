@@ -1,13 +1,18 @@
 //! What the screens for buying share: their addresses, the names of sellers, and forms with their errors.
 
-use allod_api::{ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Url, WishJson};
-use allod_client::ClientError;
+use allod_api::{
+    ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Text, Url, WishJson,
+};
 use allod_formats::text::registered_domain;
 use allod_messages::{buying, plain, typed};
 use allod_protocol::model::value::{Decimal, Type};
+use itertools::chain;
 use maud::{Markup, html};
 
-use crate::framework::{Field, FormData, PageContext, PageError, bdi, indexed, late, parts::*, texts};
+use crate::{
+    computer::offer_form::{Mistake, select},
+    framework::{Field, FormData, PageContext, PageError, indexed, late, parts::*, texts},
+};
 
 /// The screen of a wish.
 pub fn path(id: &str) -> Url {
@@ -34,7 +39,7 @@ pub fn category_and_end(wish: &WishJson) -> Markup {
 
 /// Says who has the wish, or how it ended.
 pub fn standing(wish: &WishJson) -> Markup {
-    let markets = facts!(markets = markets(&wish.markets));
+    let markets = markets(&wish.markets);
     html! {
         @if let Some(choice) = &wish.choice {
             @let parts = facts!(from = &choice.from, name = &choice.name);
@@ -44,13 +49,13 @@ pub fn standing(wish: &WishJson) -> Markup {
             }
             @if let Some(why) = &choice.because { (msg!(format!("wishes-choice-{why}"), ..parts)) " " }
         }
-        @if !wish.is_open() && wish.chosen().is_none() { (say("wishes-closed")) " " }
         @if !wish.is_open() {
-            @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", ..markets)) }
+            @if wish.chosen().is_none() { (say("wishes-closed")) " " }
+            @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", markets)) }
         } @else {
             @if !wish.sent_to.is_empty() { (locale().about_all("wishes-page-asked", &texts(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
-                (msg!("wishes-page-public", ..markets))
+                (msg!("wishes-page-public", markets))
             } @else if !wish.waits_for.is_empty() {
                 (say("wishes-queued"))
             } @else if wish.sent_to.is_empty() && wish.choice.is_none() {
@@ -69,9 +74,8 @@ pub fn problems(all: &[MarketUseJson]) -> Markup {
     html! {
         @for one in all {
             @if let Some(problem) = &one.problem {
-                @let peer = one.peer.as_deref().unwrap_or_default();
-                @let parts = facts!(market = markets([&one.market]), peer);
-                p { (msg!(format!("wishes-market-{}", problem.replace('_', "-")), ..parts)) }
+                @let id = format!("wishes-market-{}", problem.replace('_', "-"));
+                p { (msg!(id, market = markets([&one.market]), peer = one.peer.as_text())) }
             }
         }
     }
@@ -90,11 +94,11 @@ pub fn seller(offer: &ComparedJson) -> &str {
 /// Tells an offer from the others of its company.
 pub fn title(offer: &ComparedJson) -> String {
     let from = seller(offer);
-    plain(&if [from, &offer.from].contains(&offer.name.as_str()) {
-        from.to_owned()
+    if [from, &offer.from].contains(&offer.name.as_str()) {
+        plain(from)
     } else {
-        format!("{from}, {}", offer.name)
-    })
+        plain(&format!("{from}, {}", offer.name))
+    }
 }
 
 /// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals where two are the
@@ -113,7 +117,7 @@ pub fn typed_price(text: &str, decimals_max: usize) -> Option<String> {
 pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
     let text = sent.one("currency");
     let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
-    is_code.then(|| text.to_ascii_uppercase()).ok_or_else(|| Mistake::of("currency", "wishes-page-currency-wrong"))
+    is_code.then(|| text.to_ascii_uppercase()).ok_or_else(|| Mistake::at("currency", "wishes-page-currency-wrong"))
 }
 
 /// The currency that a form begins with, where nothing else tells.
@@ -127,36 +131,18 @@ pub fn usual_currency(area: &str) -> &'static str {
     }
 }
 
-/// What is wrong with a form.
-pub struct Mistake {
-    /// The name of the control, or nothing if it is about the whole form.
-    name: &'static str,
-    said: Markup,
-}
-
-impl Mistake {
-    pub fn of(name: &'static str, id: &str) -> Self {
-        Self { name, said: say(id) }
-    }
-
-    /// Why the node refused the form. Any other error gets a screen of its own.
-    pub fn refused(context: &PageContext, error: &ClientError) -> Result<Self, PageError> {
-        Ok(Self { name: "", said: bdi(&context.refusal(error)?) })
-    }
-}
-
 /// A form with what was typed into it.
 pub struct Form<'f> {
     pub typed: &'f FormData,
-    wrong: &'static str,
+    wrong: String,
 }
 
 impl<'f> Form<'f> {
     /// The screen then begins with the mistake.
     pub fn new(context: &mut PageContext, typed: &'f FormData, mistake: Option<Mistake>) -> Self {
-        let Some(Mistake { name, said }) = mistake else { return Self { typed, wrong: "" } };
+        let Some(Mistake { control, said }) = mistake else { return Self { typed, wrong: String::new() } };
         context.said = Some(late(said));
-        Self { typed, wrong: name }
+        Self { typed, wrong: control }
     }
 
     pub fn text(&self, name: &str, id: &str) -> Markup {
@@ -168,31 +154,22 @@ impl<'f> Form<'f> {
             .checked(self.wrong == name)
     }
 
-    /// A list to choose from, of values with their labels.
-    pub fn select(&self, name: &str, id: &str, options: Vec<(&str, String)>) -> Markup {
-        let is_wrong = self.wrong == name;
-        html! {
-            div.field {
-                label for=(name) { (label_with_hint(id, "hint")) }
-                select id=(name) name=(name) autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
-                    aria-describedby=[is_wrong.then_some("said")]
-                {
-                    @for (value, label) in options {
-                        option value=(value) selected[value == self.typed.one(name)] { (label) }
-                    }
-                }
-            }
-        }
+    /// A list to choose from, of values with their labels. It begins with the empty value, whose label is `none`.
+    pub fn select<'v>(
+        &self,
+        name: &str,
+        id: &str,
+        none: impl Title,
+        options: impl IntoIterator<Item = (&'v str, String)>,
+    ) -> Markup {
+        let options = Vec::from_iter(chain([("", none.text())], options));
+        select(self.typed, name, label_with_hint(id, "hint"), &options, self.wrong == name)
     }
+}
 
-    /// Passes these values on to the next step.
-    pub fn hidden(&self, names: &[&str]) -> Markup {
-        html! {
-            @for name in names {
-                @for value in self.typed.all(name) { (hidden_field(name, value)) }
-            }
-        }
-    }
+/// Passes these values on to the next step.
+pub fn passed_on(typed: &FormData, names: &[&str]) -> Markup {
+    html! { @for name in names { @for value in typed.all(name) { (hidden_field(name, value)) } } }
 }
 
 #[cfg(test)]

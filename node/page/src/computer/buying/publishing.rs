@@ -4,19 +4,20 @@
 
 use allod_api::{
     AddCompany, CompanyJson, ComputedAnswerJson, IntoField, ListCompanies, ListComputedAnswers, PreviewWish,
-    PublishWish, SendWish, ShowCompany, TellRequest, WishChannel, WishPreviewJson, company_letter_stem,
+    PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel, WishPreviewJson, company_letter_stem, to_texts,
 };
 use allod_client::ClientError;
-use allod_messages::{buying, insights::figures::day, letter_format};
+use allod_messages::{buying, letter_format, plain};
 use allod_protocol::{model::limits::WISH_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::parts::{self, Form, Mistake, offers_here, path, problems};
+use super::parts::{self, Form, offers_here, passed_on, path, problems};
 use crate::{
-    computer::companies,
-    framework::{Choice, FormData, PageContext, PageError, PageResult, Tab, bdi, lent_row, marked, parts::*},
+    computer::{companies, insights::amounts::date, offer_form::Mistake},
+    framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, lent_row, marked, parts::*},
     terms::numbered,
 };
 
@@ -48,7 +49,7 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
             }
         } @else {
             (context.form(path(id).word("tell"), html! {
-                (form.hidden(&["public"]))
+                (passed_on(typed, &["public"]))
                 @if !is_public { (whom(&form, &companies)) }
                 (what(&form, &answers))
                 (form.text("say", "wishes-page-say"))
@@ -62,16 +63,13 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
 }
 
 fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
-    let mut companies = Vec::from_iter(companies.iter().map(|company| &company.who));
-    companies.sort_by_key(|company| company.peer.is_none());
-    let mut options = vec![("", say_text("wishes-page-who-none"))];
-    options.extend(companies.iter().map(|company| {
-        let id = if company.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
-        (company.handle.as_str(), say_text(msg!(id, peer = allod_messages::plain(&company.company))))
-    }));
+    let options = companies.iter().map(|company| &company.who).sorted_by_key(|who| who.peer.is_none()).map(|who| {
+        let id = if who.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
+        (who.handle.as_str(), say_text(msg!(id, peer = plain(&who.company))))
+    });
     html! {
         div.part {
-            @if !companies.is_empty() { (form.select("who", "wishes-page-who", options)) }
+            @if !companies.is_empty() { (form.select("who", "wishes-page-who", "wishes-page-who-none", options)) }
             (form.text("other", if companies.is_empty() { "wishes-page-from" } else { "wishes-page-who-other" }))
         }
     }
@@ -87,13 +85,10 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
                 p { (msg!("wishes-page-tell-how", count = WISH_ANSWERS_MAX)) }
                 div.asked {
                     @for (place, ComputedAnswerJson { path, value, .. }) in answers.iter().enumerate() {
-                        @let value = value.as_ref().unwrap_or(&Value::Null);
-                        @let (label, value) = buying::answer(lang(), path, value);
+                        @let (label, value) = buying::answer(lang(), path, value.as_ref().unwrap_or(&Value::Null));
                         @let is_ticked = form.typed.all("tell").contains(&path.as_str());
-                        (Choice::checkbox("tell", &format!("tell{place}"), path).checked(is_ticked).item(html! {
-                            span.what { (label) } " " span.value { (marked(value)) } " "
-                            span.stays { (say("page-ask-stays")) }
-                        }))
+                        (Choice::checkbox("tell", &format!("tell{place}"), path).checked(is_ticked)
+                            .thing(label, marked(value), "page-ask-stays"))
                     }
                 }
             }
@@ -104,73 +99,68 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
 /// Takes the form of either step. `step` says which button was pressed.
 pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let is_public = sent.has("public");
-    let who = sent.some("other").or(sent.some("who")).filter(|_| !is_public);
+    let other = sent.some("other").filter(|_| !is_public);
+    let who = other.or(sent.some("who")).filter(|_| !is_public);
     let mistake = match sent.one("step") {
         "change" => None,
-        _ if !is_public && who.is_none() => Some(Mistake::of("other", "wishes-page-from-wrong")),
-        _ if sent.all("tell").len() > WISH_ANSWERS_MAX => Some(Mistake::of("", "wishes-page-tell-wrong")),
-        step => {
-            if let Some(name) = sent.some("other").filter(|_| !is_public) {
-                add_if_unknown(&context, &id, name).await?;
+        _ if !is_public && who.is_none() => Some(Mistake::at("other", "wishes-page-from-wrong")),
+        _ if sent.all("tell").len() > WISH_ANSWERS_MAX => Some(Mistake::at("", "wishes-page-tell-wrong")),
+        _ => {
+            // A letter goes only to a company of the user's list.
+            if let Some(name) = other
+                && let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await
+            {
+                context.call_or_back(AddCompany::new(name), path(&id).word("tell")).await?;
             }
-            let [say, who, lang, digest] =
-                [sent.some("say"), who, Some(lang().as_str()), sent.some("digest")].map(|text| text.map(str::to_owned));
-            let body = TellRequest { tell: sent.all("tell").into_field(), say, who, lang, digest };
-            let refused = match step {
-                "look" => match context.try_call(PreviewWish::new(&id, body)).await {
-                    Ok(preview) => return second_step(context, &id, &sent, &preview).await,
-                    Err(error) => error,
-                },
-                _ => match send(&context, &id, body, step).await {
-                    Ok(screen) => return Ok(screen),
-                    Err(error) => error,
-                },
-            };
-            Some(Mistake::refused(&context, &refused)?)
+            match send(&context, &id, &sent, who).await {
+                Ok(screen) => return Ok(screen),
+                Err(error) => Some(Mistake::refused(&context, &error)?),
+            }
         }
     };
     first_step(context, &id, &sent, mistake).await
 }
 
-/// A letter goes only to a company of the user's list.
-async fn add_if_unknown(context: &PageContext, id: &str, name: &str) -> Result<(), PageError> {
-    if let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await {
-        context.call_or_back(AddCompany::new(name), path(id).word("tell")).await?;
+/// Shows what would leave, sends the wish, or returns its letter in the format that the form's `step` names.
+async fn send(context: &PageContext, id: &str, sent: &FormData, who: Option<&str>) -> Result<Response, ClientError> {
+    let (home, step) = (path(id), sent.one("step"));
+    let body = TellRequest {
+        tell: to_texts(sent.all("tell")),
+        say: sent.some("say").into_field(),
+        who: who.into_field(),
+        lang: lang().as_str().into_field(),
+        digest: sent.some("digest").into_field(),
+    };
+    if step == "look" {
+        let preview = context.try_call(PreviewWish::new(id, body)).await?;
+        return Ok(second_step(context, id, sent, &preview).await);
     }
-    Ok(())
-}
-
-/// Sends the wish, or returns its letter in the format that `step` names.
-async fn send(context: &PageContext, id: &str, body: TellRequest, step: &str) -> Result<Response, ClientError> {
-    let home = path(id);
-    let Some(who) = body.who.clone() else {
+    let Some(who) = who else {
         let wish = context.try_call(PublishWish::new(id, body)).await?;
-        let markets = parts::markets(&wish.markets);
         return Ok(match wish.markets.is_empty() {
             true => context.tell(&home, "wishes-queued"),
-            false => context.done(&home, msg!("wishes-published", markets)),
+            false => context.done(&home, msg!("wishes-published", markets = parts::markets(&wish.markets))),
         });
     };
     let sent = context.try_call(SendWish::new(id, body)).await?;
     Ok(match (sent.letter, sent.told.first()) {
-        (Some(written), _) => letter_format::download(&written, &company_letter_stem("wish", &who), step, &[]),
+        (Some(written), _) => letter_format::download(&written, &company_letter_stem("wish", who), step, &[]),
         (None, Some(told)) if told.state == Delivery::Delivered => {
             context.done(&home, say_about("wishes-page-sent", &told.peer))
         }
-        (None, told) => context.tell(&home, say_about("wishes-page-sent-later", told.map_or(&who, |told| &told.peer))),
+        (None, told) => context.tell(&home, say_about("wishes-page-sent-later", told.map_or(who, |told| &told.peer))),
     })
 }
 
-async fn second_step(mut context: PageContext, id: &str, sent: &FormData, preview: &WishPreviewJson) -> PageResult {
-    let to = preview.to.as_deref().unwrap_or_default();
+async fn second_step(context: &PageContext, id: &str, sent: &FormData, preview: &WishPreviewJson) -> Response {
+    let to = preview.to.as_text();
     let who = sent.one_or("other", sent.one("who"));
-    let is_guessed = preview.letter.is_some() && companies::read(&context, who).await.is_ok_and(|one| one.who.guessed);
-    let form = Form::new(&mut context, sent, None);
+    let is_guessed = preview.letter.is_some() && companies::read(context, who).await.is_ok_and(|one| one.who.guessed);
     let title = format!("wishes-page-leaves-{}", preview.via);
     let button = |step: &str, id: &str, is_second: bool| {
         html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
     };
-    context.question(Tab::Buy, msg!(title, peer = to)).show(html! {
+    context.question(Tab::Buy, msg!(title, peer = to)).response(html! {
         (back(path(id), "wishes-page-back"))
         (headline(say_about(&title, to)))
         @if let Some(letter) = &preview.letter {
@@ -181,7 +171,7 @@ async fn second_step(mut context: PageContext, id: &str, sent: &FormData, previe
             (leaving(preview))
         }
         (context.actions_form(path(id).word("tell"), html! {
-            (form.hidden(&PASSED_ON))
+            (passed_on(sent, &PASSED_ON))
             (hidden_field("digest", &preview.digest))
             @match preview.via.known() {
                 Some(WishChannel::Letter) => {
@@ -209,7 +199,7 @@ fn leaving(preview: &WishPreviewJson) -> Markup {
             dl.record {
                 (row("wishes-column-category", &buying::category(lang(), &preview.category)))
                 (row("wishes-letter-area", &preview.area))
-                (row("wishes-last-day", &locale().date_text(day(&preview.last_day))))
+                (row("wishes-last-day", &date(&preview.last_day)))
                 @for (path, value) in &preview.tells {
                     @let (label, value) = buying::answer(lang(), path, value);
                     (lent_row(&label, &value))

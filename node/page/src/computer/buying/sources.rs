@@ -2,7 +2,7 @@
 
 use allod_api::{
     BlockDomain, BlockedJson, FollowOffers, ListBlocked, ListFollowed, ListPeers, OptionalWord, PeerJson, Request,
-    UnblockDomain, UnfollowOffers, WishJson,
+    UnblockDomain, UnfollowOffers, WishJson, to_texts,
 };
 use allod_messages::buying;
 use allod_protocol::{model::market::Category, step::command::PeerState, wire::body::NodeKind};
@@ -18,7 +18,7 @@ const BLOCK: &str = "/buy/sources/block";
 const FOLLOW: &str = "/buy/sources/follow";
 
 fn categories(words: &[String]) -> Markup {
-    all_of(words.iter().map(|word| buying::category(lang(), word).render()))
+    all_of(words.iter().map(|word| buying::category(lang(), word)))
 }
 
 pub async fn all(context: PageContext) -> PageResult {
@@ -55,11 +55,9 @@ pub async fn all(context: PageContext) -> PageResult {
         @if !blocked.is_empty() {
             section.part {
                 (subheading("wishes-page-blocked"))
-                ul.ledger {
-                    @for BlockedJson { domain } in &blocked {
-                        li { div.row { b { (bdi(domain)) } (removal(BLOCK, "domain", domain, "wishes-page-unblock")) } }
-                    }
-                }
+                (ledger(&blocked, |BlockedJson { domain }| html! {
+                    div.row { b { (bdi(domain)) } (removal(BLOCK, "domain", domain, "wishes-page-unblock")) }
+                }))
             }
         }
     })
@@ -76,9 +74,9 @@ pub async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
 
 pub async fn block(context: PageContext, sent: FormData) -> PageResult {
     let (domain, then) = (sent.one("domain"), sent.then());
-    let (call, said) = match sent.some("remove") {
-        Some(_) => (UnblockDomain::new(domain).to_call(), "wishes-unblocked"),
-        None => (BlockDomain::new(domain).to_call(), "wishes-blocked"),
+    let (call, said) = match sent.has("remove") {
+        true => (UnblockDomain::new(domain).to_call(), "wishes-unblocked"),
+        false => (BlockDomain::new(domain).to_call(), "wishes-blocked"),
     };
     context.call_or_back(call, &then).await?;
     Ok(context.done(&then, msg!(said, domain)))
@@ -87,7 +85,7 @@ pub async fn block(context: PageContext, sent: FormData) -> PageResult {
 /// Follows the ticked categories of a company, or none. With `also`, that one is added to those already followed.
 pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
     let (peer, then) = (sent.one("peer"), sent.then());
-    let mut wanted = Vec::from_iter(sent.all("category").into_iter().map(str::to_owned));
+    let mut wanted = to_texts(sent.all("category"));
     if let Some(also) = sent.some("also") {
         let followed = context.items(ListFollowed::new()).await?;
         wanted.extend(followed.into_iter().filter(|one| one.peer == peer).flat_map(|one| one.categories));

@@ -1,15 +1,19 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
-use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, TypeOffer};
+use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, Text, TypeOffer};
 use allod_formats::{offer::HourRange, time_text};
 use allod_messages::buying;
 use allod_protocol::model::market::Category;
+use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
 
-use super::parts::{Form, Mistake, offers_here, path, typed_currency, typed_price, usual_currency};
+use super::parts::{Form, offers_here, passed_on, path, typed_currency, typed_price, usual_currency};
 use crate::{
-    computer::offer_file::{OfferFile, Price, Rate},
+    computer::{
+        offer_file::{OfferFile, Price, Rate},
+        offer_form::Mistake,
+    },
     framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, parts::*},
 };
 
@@ -30,7 +34,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     let shown = |number: OfferNumber| if number.is_zero() { String::new() } else { figure(number) };
     let typed = match comparison.items.iter().find(|offer| offer.offer == wanted.one("offer")) {
         Some(ComparedJson { offer, from, name, current, tariff, .. }) => {
-            let hours = tariff.rates.iter().filter(|rate| !rate.is_by_meter()).map(|rate| rate.hours.as_str());
+            let hours = tariff.rates.iter().filter(|rate| !rate.is_by_meter()).map(|rate| &rate.hours).join(", ");
             FormData::of(&[
                 ("offer", offer),
                 ("from", from),
@@ -41,15 +45,14 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
                 ("monthly", &shown(tariff.monthly)),
                 ("kwh", &tariff.kwh.map(figure).unwrap_or_default()),
                 ("off_peak", &tariff.rates.first().map(|rate| figure(rate.kwh)).unwrap_or_default()),
-                ("hours", &Vec::from_iter(hours).join(", ")),
+                ("hours", &hours),
                 ("zone", tariff.zone.as_deref().unwrap_or(zone)),
             ])
         }
         None => {
-            let currency = wanted.some("currency").or(comparison.currency.as_deref());
-            let currency = currency.unwrap_or(usual_currency(&comparison.wish.area));
+            let usual = comparison.currency.as_deref().unwrap_or(usual_currency(&comparison.wish.area));
             let [from, current] = ["from", "current"].map(|name| (name, wanted.one(name)));
-            FormData::of(&[from, current, ("currency", currency), ("zone", zone)])
+            FormData::of(&[from, current, ("currency", wanted.one_or("currency", usual)), ("zone", zone)])
         }
     };
     screen(context, &id, &typed, None).await
@@ -65,7 +68,7 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
         (back(&home, bdi(&wish.text)))
         (heading(title, "wishes-page-type-lead"))
         (context.form(path(id).word("tariff"), html! {
-            (form.hidden(&["offer"]))
+            (passed_on(typed, &["offer"]))
             div.part {
                 (form.text("from", "wishes-page-from"))
                 (form.text("name", "wishes-page-name"))
@@ -94,26 +97,22 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
 
 /// The form as an offer's file.
 fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
-    let price = |name, decimals, id| {
-        sent.some(name).map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::of(name, id))).transpose()
+    let price = |name, decimals, id: &'static str| {
+        sent.some(name).map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::at(name, id))).transpose()
     };
-    let from = sent.some("from").ok_or_else(|| Mistake::of("from", "wishes-page-from-wrong"))?;
+    let from = sent.some("from").ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
     let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
     let (kwh, off_peak) = (price("kwh", 6, "wishes-page-kwh-wrong")?, price("off_peak", 6, "wishes-page-kwh-wrong")?);
     let once = price("once", 2, "wishes-page-amount-wrong")?;
     let rates = match (&off_peak, sent.some("hours")) {
-        (None, None) => Vec::new(),
-        (None, Some(_)) => return Err(Mistake::of("off_peak", "wishes-page-kwh-wrong")),
-        (Some(_), _) if kwh.is_none() => return Err(Mistake::of("kwh", "wishes-page-kwh-wrong")),
-        (Some(_), _) if time_text::zone(sent.one("zone")).is_none() => {
-            return Err(Mistake::of("zone", "wishes-page-zone-wrong"));
-        }
-        (Some(_), hours) => {
-            Rate::off_peak(hours, off_peak).ok_or_else(|| Mistake::of("hours", "wishes-page-hours-wrong"))?
-        }
-    };
+        (None, None) => Ok(Vec::new()),
+        (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
+        _ if kwh.is_none() => Err(Mistake::at("kwh", "wishes-page-kwh-wrong")),
+        _ if time_text::zone(sent.one("zone")).is_none() => Err(Mistake::at("zone", "wishes-page-zone-wrong")),
+        (_, hours) => Rate::off_peak(hours, off_peak).ok_or_else(|| Mistake::at("hours", "wishes-page-hours-wrong")),
+    }?;
     if monthly.is_none() && kwh.is_none() && once.is_none() {
-        return Err(Mistake::of("monthly", "wishes-page-price-wrong"));
+        return Err(Mistake::at("monthly", "wishes-page-price-wrong"));
     }
     let zone = sent.some("zone").map(str::to_owned).filter(|_| !rates.is_empty());
     let price = Price { currency: typed_currency(sent)?, once, monthly, kwh, zone, rates };
@@ -154,7 +153,6 @@ pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageRes
 
 /// The form for the off-peak hours of the user's meter. It is open while an offer has no price without them.
 pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool) -> Markup {
-    let label = hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint");
     html! {
         details open[is_needed] {
             summary {
@@ -165,7 +163,7 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
                 }
             }
             (context.opened_form(path(id).word("hours"), html! {
-                (Field::text("hours", label, hours))
+                (Field::text("hours", hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint"), hours))
                 (second_submit("page-save"))
             }))
         }
@@ -174,14 +172,13 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
 
 pub async fn hours(context: &PageContext) -> Result<String, PageError> {
     let fields = context.fields_or_none(OFF_PEAK).await?;
-    Ok(fields.first().and_then(|field| field.value.as_str()).unwrap_or_default().to_owned())
+    Ok(fields.first().map_or("", |field| field.value.as_text()).to_owned())
 }
 
 pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
     let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
         return Ok(context.tell(path(&id), failed("wishes-page-hours-wrong")));
     };
-    let text = Vec::from_iter(ranges.iter().map(HourRange::to_string)).join(", ");
-    context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, text)])).await?;
+    context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, ranges.iter().join(", "))])).await?;
     Ok(context.done(path(&id), "page-saved"))
 }

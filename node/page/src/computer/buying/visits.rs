@@ -22,21 +22,19 @@ fn with_visit<T>(page: &Page, wish: &WishJson, work: impl FnOnce(&mut Visit) -> 
     work(locked(&page.kept::<Visits>()).entry(wish.intent.clone()).or_default())
 }
 
-pub fn note_seen(page: &Page, ComparisonJson { wish, items, .. }: &ComparisonJson) {
-    with_visit(page, wish, |visit| visit.offers = items.iter().map(|offer| offer.offer.clone()).collect());
-}
-
-pub fn note_markets(page: &Page, ComparisonJson { wish, markets, .. }: &ComparisonJson) {
-    with_visit(page, wish, |visit| visit.markets.clone_from(markets));
-}
-
-pub fn markets_at_last_visit(page: &Page, wish: &WishJson) -> Vec<MarketUseJson> {
-    with_visit(page, wish, |visit| visit.markets.clone())
+/// Notes that the user saw these offers. Returns what each market did when it was last asked.
+pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_markets: bool) -> Vec<MarketUseJson> {
+    with_visit(page, &comparison.wish, |visit| {
+        visit.offers = comparison.items.iter().map(|offer| offer.offer.clone()).collect();
+        if has_asked_markets {
+            visit.markets.clone_from(&comparison.markets);
+        }
+        visit.markets.clone()
+    })
 }
 
 /// The offers of companies that were not there at the last visit.
-pub fn unseen<'c>(page: &Page, ComparisonJson { wish, items, .. }: &'c ComparisonJson) -> Vec<&'c ComparedJson> {
-    with_visit(page, wish, |visit| {
-        items.iter().filter(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer)).collect()
-    })
+pub fn unseen(page: &Page, ComparisonJson { wish, mut items, .. }: ComparisonJson) -> Vec<ComparedJson> {
+    with_visit(page, &wish, |visit| items.retain(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer)));
+    items
 }

@@ -1,7 +1,10 @@
-//! Formats the amounts of money that the control API gives as text.
+//! Formats the amounts of money and the days that the control API gives as text.
 
-use allod_messages::insights::figures::number;
-use maud::{Markup, Render};
+use allod_messages::insights::{
+    figures::{Series, day, number},
+    period::{Period, opens},
+};
+use maud::Markup;
 use rust_decimal::Decimal;
 
 use crate::framework::parts::*;
@@ -10,11 +13,24 @@ pub fn money(amount: &str, currency: &str) -> String {
     locale().money(number(amount), currency)
 }
 
+/// Formats a day that the control API gives as text.
+pub fn date(text: &str) -> String {
+    locale().date_text(day(text))
+}
+
+/// Whether that day is at most so many days ago.
+pub fn is_within(text: &str, days: i64) -> bool {
+    day(text) >= locale().day_ahead(-days)
+}
+
+/// Renders the total of all time, as a link to the payments that have `value` as their `choice`.
+pub fn total(series: &Series<'_>, choice: &str, value: &str) -> Markup {
+    opens(&Period::default().payments(series.unit).with(choice, value), locale().money(series.total(), series.unit))
+}
+
 /// Lists amounts with their currencies. If all are negative, it leaves out their signs and returns `true`.
 pub fn unsigned_list<'a>(all: impl Iterator<Item = (&'a String, &'a String)> + Clone) -> (Markup, bool) {
     let is_negative = all.clone().all(|(amount, _)| number(amount) < Decimal::ZERO);
     let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
-    let amounts: Vec<_> =
-        all.map(|(amount, currency)| locale().money(sign * number(amount), currency).render()).collect();
-    (all_of(&amounts), is_negative)
+    (all_of(all.map(|(amount, currency)| locale().money(sign * number(amount), currency))), is_negative)
 }

@@ -1,12 +1,10 @@
 //! Contracts that the user cancelled, and the warning that a payment followed.
 
 use allod_api::CancelledJson;
-use allod_messages::{
-    insights::figures::{day, warning},
-    rights::path,
-};
+use allod_messages::{insights::figures::warning, rights::path};
 use maud::{Render, html};
 
+use super::amounts::{date, is_within};
 use crate::framework::{Item, Rank, parts::*};
 
 /// A payment after the end is news for this many days, so that a monthly statement still brings it in time.
@@ -16,22 +14,21 @@ const CANCELLED_DAYS: i64 = 14;
 
 /// Says when a contract was cancelled, and when it ends.
 pub fn dates(cancelled: &CancelledJson) -> String {
-    let last = cancelled.last_day.as_ref().map(|last| locale().date_text(day(last))).unwrap_or_default();
-    let (sent, sure) = (locale().date_text(day(&cancelled.sent)), u64::from(cancelled.sure));
-    say_text(msg!("insights-cancelled-when", sent, last, sure))
+    let last = cancelled.last_day.as_deref().map(date).unwrap_or_default();
+    say_text(msg!("insights-cancelled-when", sent = date(&cancelled.sent), last, sure = u64::from(cancelled.sure)))
 }
 
 /// Returns a news item for each contract that is ending, or that was paid after its end.
 pub fn news(all: &[CancelledJson]) -> Vec<Item> {
     let item = |one: &CancelledJson| {
-        if one.debit.as_ref().is_some_and(|debit| day(&debit.date) >= locale().day_ahead(-DEBIT_DAYS)) {
+        if one.debit.as_ref().is_some_and(|debit| is_within(&debit.date, DEBIT_DAYS)) {
             let line = html! { (dates(one)) " " (say("insights-debit-check")) };
             let item = Item::new(Rank::Waits, warning(&locale(), one)?.render(), path(&one.request), line);
             return Some(item.notice("insights-notice-debit", "insights-debit-check"));
         }
-        let is_ending = one.last_day.as_ref().is_some_and(|last| day(last) >= locale().day_ahead(0));
+        let is_ending = one.last_day.as_ref().is_some_and(|last| is_within(last, 0));
         let title = msg!("insights-cancelled", name = &one.company);
-        (is_ending || day(&one.sent) >= locale().day_ahead(-CANCELLED_DAYS))
+        (is_ending || is_within(&one.sent, CANCELLED_DAYS))
             .then(|| Item::new(Rank::Ends, title, path(&one.request), dates(one).render()))
     };
     all.iter().filter_map(item).collect()

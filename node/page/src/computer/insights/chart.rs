@@ -9,6 +9,7 @@ use allod_messages::insights::{
     figures::{month, month_name, months_before, share},
     period::opens,
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
@@ -53,6 +54,11 @@ pub fn twelve_months(last: Date, periods: &BTreeMap<Date, Decimal>) -> impl Iter
     (0..12).rev().map(move |ago| months_before(last, ago)).skip_while(|first| !periods.contains_key(first))
 }
 
+/// The titles of a table's columns.
+pub fn titles(columns: &[&str]) -> Vec<String> {
+    columns.iter().map(|column| say_text(format!("insights-column-{column}"))).collect()
+}
+
 pub struct Chart<'c> {
     pub caption: String,
     /// The titles of the table's columns.
@@ -77,7 +83,7 @@ impl Chart<'_> {
     /// Draws points between the lowest and the highest value, for figures that vary too little for bars from zero.
     pub fn draw_points(&self) -> Markup {
         let known = self.columns.iter().enumerate().filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
-        let (Some(least), Some(most)) = (known.clone().min(), known.clone().max()) else { return Markup::default() };
+        let Some((least, most)) = known.clone().minmax().into_option() else { return Markup::default() };
         let y = |value| AXIS - LOWEST_POINT - share(value - least.0, most.0 - least.0, TALLEST - LOWEST_POINT - 4);
         let picture = html! {
             svg height="190" role="img" aria-label=(self.caption) {
@@ -93,14 +99,13 @@ impl Chart<'_> {
     }
 
     fn with_table(&self, picture: &Markup, links: &[Url]) -> Markup {
-        let row = |(place, column): (usize, &Column)| {
+        let rows = self.columns.iter().enumerate().map(|(place, column)| {
             let cell = |value: &Option<Decimal>| match (value.map(self.written), links.get(place)) {
                 (Some(figure), Some(link)) => opens(link, figure),
                 (figure, _) => figure.as_deref().unwrap_or("–").render(),
             };
             (column.long.render(), column.values.iter().map(cell).collect())
-        };
-        let rows = self.columns.iter().enumerate().map(row);
+        });
         html! {
             figure.chart {
                 (picture)

@@ -8,12 +8,13 @@ use allod_messages::{
     },
     letter_format::long_date,
 };
+use itertools::chain;
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 
 use super::{
-    chart::{Chart, Column, short_month},
-    nothing_yet, titles,
+    chart::{Chart, Column, short_month, titles},
+    nothing_yet,
 };
 use crate::framework::{PageContext, PageResult, Tab, indexed, parts::*};
 
@@ -23,7 +24,7 @@ const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Ye
 pub(super) async fn show(context: PageContext) -> PageResult {
     let by = PERIODS.into_iter().find(|by| context.query.one("by") == by.word()).unwrap_or(SumPeriod::Day);
     let mut measures = Vec::new();
-    for of in ["steps"].into_iter().chain(AVERAGED) {
+    for of in chain(["steps"], AVERAGED) {
         measures.push((of, indexed(&context, ListSums::new().of(of).by(by)).await?.items));
     }
     measures.retain(|(_, sums)| !sums.is_empty());

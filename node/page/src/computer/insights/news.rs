@@ -2,7 +2,9 @@
 //!
 //! A notification names neither a company nor an amount, because whom one pays can be sensitive.
 
-use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SortedRecordJson, SumJson, Url};
+use std::cmp::Reverse;
+
+use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SumJson, Url};
 use allod_client::ClientError;
 use allod_core::finance::sums::REFUNDS;
 use allod_formats::payee::category::OTHER;
@@ -14,10 +16,11 @@ use allod_messages::{
     things::named,
 };
 use allod_protocol::sharing::gift::is_given;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use super::{
-    amounts::{money, unsigned_list},
+    amounts::{date, is_within, money, unsigned_list},
     cancelled::dates,
 };
 use crate::{
@@ -37,12 +40,12 @@ pub const KEPT: &str = "renewal";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let overview = reader.call(ShowInsights::new()).await?;
-    let kept = reader.items(ListOfKind::new(KEPT).limit(1000)).await?;
+    let mut kept = reader.items(ListOfKind::new(KEPT).limit(1000)).await?;
     // An earlier version let a company give records of this kind.
-    let is_typed = |record: &&SortedRecordJson| record.record.parse().is_ok_and(|record| !is_given(&record));
+    kept.retain(|one| one.record.parse().is_ok_and(|record| !is_given(&record)));
     let is_kept = |contract: &ContractJson| {
-        let mut all = kept.iter().filter(is_typed).map(|record| &record.fields);
-        all.any(|fields| *named(fields, "name").1 == contract.group && *named(fields, "date").1 == contract.to)
+        kept.iter()
+            .any(|one| *named(&one.fields, "name").1 == contract.group && *named(&one.fields, "date").1 == contract.to)
     };
     let mut news = Vec::new();
     for contract in overview.contracts.iter().filter(|one| renews_within(&locale(), one, RENEWS_DAYS) && !is_kept(one))
@@ -56,7 +59,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
             (not_a_contract_button(reader, contract))
         };
-        let line = msg!("insights-notice-renews", day = locale().date_text(day(&contract.to)));
+        let line = msg!("insights-notice-renews", day = date(&contract.to));
         news.push(renewal(contract).actions(actions).notice("insights-notice", line));
     }
     for rise in rises(reader, &overview.contracts, DEARER_DAYS) {
@@ -66,7 +69,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     news.extend(spending(&overview.week, &overview.refunded));
     let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
-    if let Some(meter) = meters.find(|meter| news.is_empty() || day(&meter.last) >= locale().day_ahead(-STALE_DAYS)) {
+    if let Some(meter) = meters.find(|meter| news.is_empty() || is_within(&meter.last, STALE_DAYS)) {
         let (title, line) = match comparison(&locale(), meter) {
             Some(comparison) => comparison,
             None => {
@@ -82,33 +85,26 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
-    let last = day(&week.first()?.to);
+    let first = week.first()?;
     let (amount, is_negative) = unsigned_list(week.iter().map(|sum| (&sum.value, &sum.unit)));
     let id = if is_negative { "insights-week-back" } else { "insights-week" };
-    let title = msg!(id, amount, day = locale().date_text(last));
-    let period = Period::of(week.first()?);
+    let title = msg!(id, amount, day = date(&first.to));
+    let period = Period::of(first);
     let refund =
         |sum: &SumJson| opens(&period.payments(&sum.unit).with("category", REFUNDS), money(&sum.value, &sum.unit));
     let refunds = all_of(refunded.iter().map(refund));
     let line = html! {
         (msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>()))
         @if !refunded.is_empty() { " " (msg!("insights-week-refunds", amount = refunds)) }
-        @if let [sum] = week {
-            @if !sum.group.is_empty() && sum.count > 1 {
-                @let payments = period.payments(&sum.unit).with("payee", &sum.group);
-                " " (msg!("insights-week-most", name = name_link(payments, &sum.group)))
-            }
+        @if week.len() == 1 && !first.group.is_empty() && first.count > 1 {
+            @let payments = period.payments(&first.unit).with("payee", &first.group);
+            " " (msg!("insights-week-most", name = name_link(payments, &first.group)))
         }
         " " (link_to("/insights", "page-import-spending")) "."
     };
-    if last < locale().day_ahead(-STALE_DAYS) {
+    if !is_within(&first.to, STALE_DAYS) {
         let line = html! { (title) ". " (line) " " (link_to("/import", "insights-stale")) };
-        return Some(Item::new(
-            Rank::Figure,
-            msg!("insights-stale-title", day = locale().date_text(last)),
-            "/import",
-            line,
-        ));
+        return Some(Item::new(Rank::Figure, msg!("insights-stale-title", day = date(&first.to)), "/import", line));
     }
     Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line))
 }
@@ -133,9 +129,8 @@ pub fn compare(contract: &ContractJson) -> Markup {
 }
 
 pub fn renewal(contract: &ContractJson) -> Item {
-    let amount = money(&contract.value, &contract.unit);
     let months = contract.months;
-    let on = |id: &str, date| msg!(id, amount = amount.clone(), day = locale().date_text(day(date)), months);
+    let on = |id: &str, day| msg!(id, amount = money(&contract.value, &contract.unit), day = date(day), months);
     let title = msg!("insights-renews", name = &contract.group, months);
     let line = html! { (on("insights-renews-why", &contract.from)) (hint(contract)) };
     Item::new(Rank::Renews, title, charges_path(&contract.group), line).end(on("insights-renews-on", &contract.to))
@@ -143,16 +138,14 @@ pub fn renewal(contract: &ContractJson) -> Item {
 
 /// Returns the contracts whose price rose in the last `days`, the latest first.
 pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64) -> Vec<Item> {
-    let mut risen: Vec<_> = contracts.iter().filter(|contract| rose_within(&locale(), contract, days)).collect();
-    risen.sort_by(|one, other| other.since.cmp(&one.since));
+    let risen = contracts.iter().filter(|contract| rose_within(&locale(), contract, days));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &contract.group);
         let line = html! { (rise(&locale(), contract)?) (hint(contract)) };
         let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line);
-        let denial = not_a_contract_button(forms, contract);
-        let item = item.actions(html! { (compare(contract)) (denial) });
+        let item = item.actions(html! { (compare(contract)) (not_a_contract_button(forms, contract)) });
         Some(item.end(msg!("insights-dearer-by", amount = locale().money(more, &contract.unit))))
     };
-    risen.into_iter().filter_map(item).collect()
+    risen.sorted_by_key(|contract| Reverse(&contract.since)).filter_map(item).collect()
 }

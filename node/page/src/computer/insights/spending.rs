@@ -1,6 +1,9 @@
 //! The spending and the income of one month or year, by category and by company. Each figure leads to its payments.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
 use allod_core::finance::{CARD, FUTURE, sums::INCOME};
@@ -8,13 +11,14 @@ use allod_messages::insights::{
     figures::{Series, day, group_name, months_before, number, share},
     period::{Period, opens},
 };
+use itertools::{Itertools, chain};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
 use super::{
-    chart::{Chart, Column, short_month, table, twelve_months},
-    titles,
+    amounts::total,
+    chart::{Chart, Column, short_month, table, titles, twelve_months},
 };
 use crate::framework::{LINES, PageContext, PageError, bdi, parts::*};
 
@@ -46,14 +50,6 @@ impl View {
         Self { chosen: Period::month(first), beside, last }
     }
 
-    fn first(&self) -> Date {
-        self.chosen.since.unwrap_or(self.last)
-    }
-
-    fn is_year(&self) -> bool {
-        self.chosen == Period::year(self.first())
-    }
-
     fn heads(&self, first: &str) -> [String; 3] {
         let name = |period: Period| period.name(&locale()).unwrap_or_else(|| say_text("insights-column-twelve"));
         [say_text(first), name(self.chosen), name(self.beside)]
@@ -81,7 +77,7 @@ impl Spending {
         let earned = monthly(INCOME, SumGroup::None).await?;
         let others = monthly(LEFT_OUT, SumGroup::Category).await?;
         let (future, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|sum| sum.group == FUTURE);
-        let months: BTreeSet<Date> = by_month.iter().chain(&earned).chain(&others).map(|sum| day(&sum.from)).collect();
+        let months: BTreeSet<Date> = chain!(&by_month, &earned, &others).map(|sum| day(&sum.from)).collect();
         let view = View::read(context, months.last().copied().unwrap_or(locale().day_ahead(0).first_of_month()));
         let whole =
             |period: Period, of: &str, group: SumGroup| period.list_sums().of(of).group(group).by(SumPeriod::Whole);
@@ -104,33 +100,33 @@ impl Spending {
 
     /// `question` follows the figures in the main currency.
     pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
-        let all = [&self.categories, &self.income, &self.left_out];
-        let all: Vec<&SumJson> = all.into_iter().flatten().flatten().collect();
-        let mut currencies = Vec::from_iter(BTreeSet::from_iter(all.iter().map(|sum| sum.unit.as_str())));
-        let count = |unit: &str| all.iter().filter(|sum| sum.unit == unit).map(|sum| sum.count).sum::<u64>();
-        currencies.sort_by_cached_key(|unit| Reverse(count(unit)));
+        let mut counts = BTreeMap::<&str, u64>::new();
+        for sum in chain!(&self.categories, &self.income, &self.left_out).flatten() {
+            *counts.entry(&sum.unit).or_default() += sum.count;
+        }
+        let currencies = counts.keys().sorted_by_key(|unit| Reverse(counts[*unit]));
         html! {
             @if !self.is_empty() {
                 (self.choice())
-                @if currencies.is_empty() {
+                @if counts.is_empty() {
                     p { (msg!("insights-nothing-then", when = self.view.chosen.words(&locale()))) }
                 }
             }
-            @for (place, unit) in currencies.iter().enumerate() {
+            @for (place, unit) in currencies.enumerate() {
                 (self.in_currency(context, unit, place == 0))
                 @if place == 0 { (question) }
             }
             @for series in Series::by_unit(&self.future) {
-                @let payments = Period::default().payments(series.unit).with("category", FUTURE);
-                @let amount = opens(&payments, locale().money(series.total(), series.unit));
-                p { (msg!("insights-future", count = series.count(), amount)) }
+                p { (msg!("insights-future", count = series.count(), amount = total(&series, "category", FUTURE))) }
             }
         }
     }
 
     /// Renders links to each year, and to the months of the chosen one.
     fn choice(&self) -> Markup {
-        let (view, first) = (&self.view, self.view.first());
+        let view = &self.view;
+        let first = view.chosen.since.unwrap_or(view.last);
+        let whole_year = Period::year(first);
         let years: BTreeSet<Date> = self.months.iter().map(|month| month.first_of_year()).collect();
         html! {
             nav.periods aria-label=(say_text("insights-choose")) {
@@ -151,7 +147,7 @@ impl Spending {
                             span.soft aria-hidden="true" { (short) }
                         }
                     }
-                    (nav_link(Period::year(first).insights(), view.is_year(), say("insights-whole-year")))
+                    (nav_link(whole_year.insights(), view.chosen == whole_year, say("insights-whole-year")))
                 }
             }
         }
@@ -159,46 +155,45 @@ impl Spending {
 
     fn in_currency(&self, context: &PageContext, unit: &str, is_first: bool) -> Markup {
         let view = &self.view;
-        let total = |sums: &[SumJson]| of_unit(sums, unit).map(|sum| number(&sum.value)).sum::<Decimal>();
-        let has = |pair: &[Vec<SumJson>]| pair.iter().any(|sums| of_unit(sums, unit).next().is_some());
+        let [categories, income, left_out] =
+            [&self.categories, &self.income, &self.left_out].map(|pair| groups(pair, unit));
+        let sum =
+            |groups: &Groups<'_>, side: usize| groups.values().filter_map(|amounts| amounts[side]).sum1::<Decimal>();
         // A rare currency would otherwise have a title about nothing.
-        let side = usize::from(!is_first && !has(&self.categories[..1]) && has(&self.categories));
-        let (period, amount) = ([view.chosen, view.beside][side], total(&self.categories[side]));
+        let side = usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
+        let (period, amount) = ([view.chosen, view.beside][side], sum(&categories, side).unwrap_or_default());
         let figure = opens(&period.payments(unit), locale().money(amount.abs(), unit));
-        let earned = view.chosen.payments(unit).with("category", INCOME);
-        let earned = opens(&earned, locale().money(total(&self.income[0]), unit));
-        let when = view.chosen.words(&locale());
-        let has_card = self.categories.iter().any(|sums| of_unit(sums, unit).any(|sum| sum.group == CARD));
-        let groups = |pair, caption, head| self.by_group(pair, unit, [caption, head]);
         html! {
             section.part {
                 h2 { (period.spent(&locale(), figure, amount < Decimal::ZERO)) }
-                @if has(&self.income[..1]) {
-                    p { (msg!("insights-came-in", amount = earned, when)) }
+                @if let Some(earned) = sum(&income, 0) {
+                    @let payments = view.chosen.payments(unit).with("category", INCOME);
+                    @let amount = opens(&payments, locale().money(earned, unit));
+                    p { (msg!("insights-came-in", amount, when = view.chosen.words(&locale()))) }
                 }
                 @if unit.is_empty() { (paragraph("insights-no-currency")) }
                 (self.chart(unit))
             }
             div.tables {
-                @if has(&self.categories) {
+                @if !categories.is_empty() {
                     div.part {
-                        (groups(&self.categories, "insights-by-category", "insights-column-category"))
+                        (self.by_group(&categories, unit, "insights-by-category", "insights-column-category"))
                         p.soft.small {
                             (say("insights-guessed")) " " (say("insights-open-to-correct"))
-                            @if has_card { " " (say("insights-card")) }
+                            @if categories.contains_key(CARD) { " " (say("insights-card")) }
                         }
                     }
                 }
                 (self.companies(context, unit))
-                @if has(&self.left_out) {
+                @if !left_out.is_empty() {
                     div.part {
-                        (groups(&self.left_out, "insights-left-out", "insights-column-why"))
+                        (self.by_group(&left_out, unit, "insights-left-out", "insights-column-why"))
                         (footnote("insights-left-out-guessed"))
                     }
                 }
-                @if has(&self.income) {
+                @if !income.is_empty() {
                     div.part {
-                        (groups(&self.income, "insights-income", "insights-column-category"))
+                        (self.by_group(&income, unit, "insights-income", "insights-column-category"))
                         (self.by_payee(&named(&self.payers, unit), Some(INCOME)))
                     }
                 }
@@ -234,25 +229,19 @@ impl Spending {
     }
 
     /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
-    fn by_group(&self, pair: &[Vec<SumJson>; 2], unit: &str, [caption, head]: [&'static str; 2]) -> Markup {
-        let amounts = |group: &str| {
-            pair.each_ref().map(|sums| of_unit(sums, unit).find(|sum| sum.group == group).map(|sum| number(&sum.value)))
-        };
-        let groups: BTreeSet<&str> = pair.iter().flat_map(|sums| of_unit(sums, unit)).map(|sum| &*sum.group).collect();
-        let mut groups: Vec<_> = groups.into_iter().map(|group| (group, amounts(group))).collect();
-        groups.sort_by_key(|(_, amounts)| Reverse(*amounts));
+    fn by_group(&self, groups: &Groups<'_>, unit: &str, caption: impl Title, head: &str) -> Markup {
+        let groups = groups.iter().sorted_by_key(|(_, amounts)| Reverse(*amounts)).collect_vec();
         let most = groups.first().filter(|_| groups.len() > 1).and_then(|(_, amounts)| amounts[0]).unwrap_or_default();
-        let row = |(group, amounts): &(&str, [Option<Decimal>; 2])| {
+        let rows = groups.iter().map(|(group, amounts)| {
             let periods = [self.view.chosen, self.view.beside];
             let links = periods.map(|period| period.payments(unit).with("category", group));
-            let cell = |(amount, link): (&Option<Decimal>, &Url)| {
+            let cells = amounts.iter().zip(&links).map(|(amount, link)| {
                 amount.map_or_else(|| "–".render(), |amount| opens(link, locale().money(amount, unit)))
-            };
-            let link = &links[usize::from(amounts[0].is_none())];
-            let name = link_to(link, group_name(&locale(), group).render());
-            (with_share(&name, amounts[0].unwrap_or_default(), most), amounts.iter().zip(&links).map(cell).collect())
-        };
-        table(caption, &self.view.heads(head), groups.iter().map(row).collect())
+            });
+            let name = link_to(&links[usize::from(amounts[0].is_none())], group_name(&locale(), group).render());
+            (with_share(&name, amounts[0].unwrap_or_default(), most), cells.collect())
+        });
+        table(caption, &self.view.heads(head), rows.collect())
     }
 
     fn companies(&self, context: &PageContext, unit: &str) -> Markup {
@@ -287,6 +276,19 @@ impl Spending {
         };
         table(caption, &self.view.heads(head)[..2], sums.iter().map(row).collect())
     }
+}
+
+/// Each group's sum in the chosen period, and in the one beside it.
+type Groups<'s> = BTreeMap<&'s str, [Option<Decimal>; 2]>;
+
+fn groups<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
+    let mut groups = Groups::new();
+    for (side, sums) in pair.iter().enumerate() {
+        for sum in of_unit(sums, unit) {
+            groups.entry(&sum.group).or_default()[side] = Some(number(&sum.value));
+        }
+    }
+    groups
 }
 
 /// The places of the companies on this page.

@@ -1,13 +1,15 @@
 //! Sends a new request over Allod if possible, and otherwise makes it a letter.
 
-use allod_api::{AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, ShowCompany, Text, Url, Who};
+use allod_api::{AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, Text, Url, Who};
 use allod_client::ClientError;
 use allod_messages::{letters::law, rights::path};
 use clap::ValueEnum;
 use maud::{Markup, html};
 
 use super::{
-    draft::{addresses, drop_draft, find_draft, is_for, language, new_letter, own_name, return_address},
+    draft::{
+        addresses, find_company, find_draft, is_for, language, new_letter, own_name, replace_draft, return_address,
+    },
     hinted_label, load, notice,
 };
 use crate::{
@@ -20,66 +22,63 @@ use crate::{
 };
 
 pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
-    if !chosen.one("draft").is_empty() && chosen.one("who").is_empty() {
-        let draft = load(&context, chosen.one("draft")).await?.proceeding;
-        let (who, contract) = (draft.addressee(), draft.notice.clone().unwrap_or_default());
-        let kind = draft.notice.as_ref().map(|notice| notice.kind.word()).unwrap_or_default();
-        let on = draft.moving.as_ref().map(|moving| String::from(moving.day)).unwrap_or_default();
-        let number = match draft.move_notice() {
-            Some(moving) => &moving.number,
-            // An older cancellation has its number in the user's own words.
-            None if contract.number.is_empty() => &draft.text,
-            None => &contract.number,
-        };
-        let pairs = [
-            ("right", draft.right.word()),
-            ("law", draft.law.word()),
-            ("draft", &draft.request),
-            ("who", &who),
-            ("text", &draft.text),
-            ("lang", &draft.lang),
-            ("kind", &kind),
-            ("number", number),
-            ("reason", &contract.reason),
-            ("price", &contract.price),
-            ("on", &on),
-            ("notice", if draft.move_notice().is_some() { "yes" } else { "" }),
-            ("return", chosen.one("return")),
-        ];
-        return form(&context, &FormData::of(&pairs)).await;
-    }
-    if !chosen.one("who").is_empty() {
+    if chosen.has("who") {
         return form(&context, &chosen).await;
     }
-    choose_company(&context).await
+    let Some(id) = chosen.some("draft") else { return choose_company(&context).await };
+    let draft = load(&context, id).await?.proceeding;
+    let contract = draft.notice.clone().unwrap_or_default();
+    let number = match draft.move_notice() {
+        Some(moving) => &moving.number,
+        // An older cancellation has its number in the user's own words.
+        None if contract.number.is_empty() => &draft.text,
+        None => &contract.number,
+    };
+    let filled = FormData::of(&[
+        ("right", draft.right.word()),
+        ("law", draft.law.word()),
+        ("draft", &draft.request),
+        ("who", &draft.addressee()),
+        ("text", &draft.text),
+        ("lang", &draft.lang),
+        ("kind", &draft.notice.as_ref().map(|notice| notice.kind.word()).unwrap_or_default()),
+        ("number", number),
+        ("reason", &contract.reason),
+        ("price", &contract.price),
+        ("on", &draft.moving.as_ref().map(|moving| String::from(moving.day)).unwrap_or_default()),
+        ("notice", if draft.move_notice().is_some() { "yes" } else { "" }),
+        ("return", chosen.one("return")),
+    ]);
+    form(&context, &filled).await
 }
 
 /// A form with a law or a path is for a letter, since only a letter has a law or announces a move.
 fn goes_over_allod(company: &Who, chosen: &FormData) -> bool {
-    company.peer.is_some() && chosen.one("law").is_empty() && chosen.one("path").is_empty()
+    company.peer.is_some() && !chosen.has("law") && !chosen.has("path")
 }
 
 async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
-    if is_for(chosen, RightWord::Cancel) || chosen.some("notice").is_some() {
+    if is_for(chosen, RightWord::Cancel) || chosen.has("notice") {
         return notice::form(context, chosen).await;
     }
     let card = own_details(context).await?;
-    let company = match context.try_call_or_none(ShowCompany::new(chosen.one("who"))).await {
-        Ok(company) => company.map(|company| company.who),
+    let found = match find_company(context, chosen.one("who")).await {
+        Ok(found) => found,
         Err(error) => {
             let again = Url::new("/requests/new").with_some("right", chosen.some("right"));
             return choices::which(context, &error, |id| again.clone().with("who", id)).await;
         }
     };
-    let who = company.as_ref().map_or(chosen.one("who"), |known| &known.company);
-    let direct = company.as_ref().filter(|known| goes_over_allod(known, chosen));
+    let company = found.as_ref();
+    let who = company.map_or(chosen.one("who"), |known| &known.company);
+    let direct = company.filter(|known| goes_over_allod(known, chosen));
     let peer = if let Some(known) = direct { Some(context.peer(known.peer.as_text()).await?) } else { None };
     let is_too_old = peer.as_ref().is_some_and(|peer| peer.needs_letters);
     let peer = peer.filter(|_| !is_too_old);
-    let addressee = company.as_ref().map_or(who, |known| known.relationship.as_ref().unwrap_or(&known.id));
+    let addressee = company.map_or(who, |known| known.relationship.as_ref().unwrap_or(&known.id));
     let by_letter = html! {
         @if is_too_old { p { (say_about("letter-too-old", who)) } }
-        @if peer.is_none() { (letter_fields(chosen, &company.clone().unwrap_or_default(), &card)) }
+        @if peer.is_none() { (letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
     };
     Ok(choose_right(context, chosen, [addressee, who], peer.as_ref(), &by_letter))
 }
@@ -123,11 +122,12 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
 
 async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
     let who = sent.one("who");
-    let company = context.try_call_or_none(ShowCompany::new(who)).await?.map(|company| company.who);
-    let name = company.as_ref().map_or(who, |known| &known.company);
-    let addressee = company.as_ref().and_then(|known| known.relationship.as_deref()).unwrap_or(who);
+    let found = find_company(context, who).await?;
+    let company = found.as_ref();
+    let name = company.map_or(who, |known| &known.company);
+    let addressee = company.and_then(|known| known.relationship.as_deref()).unwrap_or(who);
     let (right, text) = (chosen::<RightWord>(sent.one("right"))?, sent.one("text"));
-    if company.as_ref().is_some_and(|known| goes_over_allod(known, sent)) {
+    if company.is_some_and(|known| goes_over_allod(known, sent)) {
         match context.try_call(RequestRight::new(addressee, right).text(text)).await {
             Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
                 context.say_next(say_about("letter-too-old", name));
@@ -141,11 +141,11 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
         let both = [(&email, &known.email), (&address, &known.address)];
         both.iter().any(|(typed, noted)| typed.is_some() && (typed != noted || known.guessed))
     };
-    let addressee = if let Some(known) = company.as_ref().filter(|known| !is_new(known)) {
+    let addressee = if let Some(known) = company.filter(|known| !is_new(known)) {
         confirm(context, &known.id, sent).await?;
         addressee.to_owned()
     } else {
-        let name = company.as_ref().map_or(who, |known| &known.id);
+        let name = company.map_or(who, |known| &known.id);
         context.try_call(AddCompany::new(name).email(email).address(address)).await?.who.id
     };
     if let Some(name) = sent.some("name") {
@@ -158,7 +158,5 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
     };
     let law: Option<Law> = sent.some("law").map(chosen).transpose()?;
     let new = new_letter(&addressee, right, sent).text(text).paths(paths).law(law).on(sent.one("on"));
-    let made = context.try_call(new).await?;
-    drop_draft(context, sent.one("draft")).await?;
-    Ok(made)
+    replace_draft(context, new, sent).await
 }

@@ -1,7 +1,8 @@
 //! The fields and the calls that all forms for a new letter share.
 
 use allod_api::{
-    AddLetterStep, FieldJson, RequestJson, RequestState, RightWord, ShowRight, StepKind, Who, WriteLetter,
+    AddLetterStep, FieldJson, RequestJson, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind,
+    Text, Who, WriteLetter,
 };
 use allod_client::ClientError;
 use maud::{Markup, html};
@@ -12,7 +13,7 @@ use crate::framework::{Choice, Field, FormData, PageContext, own_detail, parts::
 /// The email address and the postal address to fill in. A guess is left out, because submitting would confirm it.
 pub fn addresses<'a>(chosen: &'a FormData, company: &'a Who, is_confirmed: bool) -> [&'a str; 2] {
     [("email", &company.email), ("address", &company.address)]
-        .map(|(name, noted)| chosen.some(name).or(noted.as_deref().filter(|_| is_confirmed)).unwrap_or_default())
+        .map(|(name, noted)| chosen.one_or(name, if is_confirmed { noted.as_text() } else { "" }))
 }
 
 /// Asks for the user's name, unless it is known.
@@ -43,7 +44,7 @@ pub fn language(chosen: &FormData) -> Markup {
 
 /// Offers to put the user's postal address on the letter.
 pub fn return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
-    let is_wanted = chosen.some("return").is_some();
+    let is_wanted = chosen.has("return");
     html! {
         @if card.iter().any(|field| field.path == "contact/me/street") {
             (Choice::checkbox("return", "return", "yes")
@@ -60,12 +61,21 @@ pub fn new_letter(who: &str, right: RightWord, sent: &FormData) -> WriteLetter {
     WriteLetter::new(who, right).lang(chosen_lang(sent)).return_address(sent.has("return"))
 }
 
-/// Closes the draft that a new letter replaces. A letter that went out meanwhile stays.
-pub async fn drop_draft(context: &PageContext, draft: &str) -> Result<(), ClientError> {
+/// Writes a letter, and closes the draft that it replaces. A letter that went out meanwhile stays.
+pub async fn replace_draft(
+    context: &PageContext,
+    letter: WriteLetter,
+    sent: &FormData,
+) -> Result<SentRequestJson, ClientError> {
+    let (made, draft) = (context.try_call(letter).await?, sent.one("draft"));
     if find_draft(context, draft).await?.is_some_and(|former| former.state == RequestState::Draft) {
         context.try_call(AddLetterStep::new(draft, StepKind::Withdrawn)).await?;
     }
-    Ok(())
+    Ok(made)
+}
+
+pub async fn find_company(context: &PageContext, name: &str) -> Result<Option<Who>, ClientError> {
+    Ok(context.try_call_or_none(ShowCompany::new(name)).await?.map(|company| company.who))
 }
 
 pub async fn find_draft(context: &PageContext, draft: &str) -> Result<Option<RequestJson>, ClientError> {

@@ -9,14 +9,10 @@ use allod_formats::text::plain_lines;
 use allod_messages::{letter_format::long_date, letters::wording, rights::path};
 use maud::{Markup, Render, html};
 
-use super::{action, file_link, hinted_label, load, outcomes, step_of};
-use crate::framework::{Choice, FormData, PageContext, PageResult, Routes, bdi, go, parts::*};
+use super::{below, file_link, hinted_label, load, outcomes, step_of};
+use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, go, parts::*};
 
-pub fn routes() -> Routes {
-    Routes::new().post("/requests/{id}/send", send).post("/requests/{id}/file", file)
-}
-
-async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (home, again) = (path(&id), sent.has("again"));
     let asked = SendLetter::new(id).from(sent.one("from")).fingerprint(sent.one("fingerprint")).again(again);
     let mailed = match context.page.client().call_within(asked, SEND_DEADLINE).await {
@@ -30,7 +26,7 @@ async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
 }
 
 /// Files a reply as an answer, or sets it aside.
-async fn file(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn file(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (home, reply) = (path(&id), sent.one("reply"));
     let done = if sent.one("what") == "aside" {
         context.try_call(SetReplyAside::new(&id, reply)).await.map(drop)
@@ -48,24 +44,19 @@ pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMa
     let (to, is_in_doubt) = (bdi(&outgoing.to), proceeding.is_in_doubt());
     let has_bounced = !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
     html! {
-        form.stack.unprinted method="post" action=(action(context, view, "send")) {
+        form.stack.unprinted method="post" action=(context.to(below(view, "send"))) {
             (cautions)
             (hidden_field("fingerprint", &outgoing.fingerprint))
             @if is_in_doubt { (hidden_field("again", "yes")) }
             @if let [from] = outgoing.from.as_slice() {
                 (hidden_field("from", from))
-                (lead_line(msg!("letter-mail-goes", from = bdi(from), to = html! { b { (to) } })))
+                (lead_line(msg!("letter-mail-goes", from = bdi(from), to = bold(to))))
             } @else {
-                fieldset.part {
-                    legend { (msg!("letter-mail-which", to)) }
-                    div.choices {
-                        @for (place, from) in outgoing.from.iter().enumerate() {
-                            (Choice::radio("from", &format!("from{place}"), from)
-                                .checked(place == 0)
-                                .label(from.render()))
-                        }
+                (choice_group(msg!("letter-mail-which", to), html! {
+                    @for (place, from) in outgoing.from.iter().enumerate() {
+                        (Choice::radio("from", &format!("from{place}"), from).checked(place == 0).label(from.render()))
                     }
-                }
+                }))
             }
             div.actions {
                 @if has_bounced {
@@ -88,20 +79,19 @@ fn correction(view: &LetterJson) -> Url {
 /// Says that the letter was refused, came back or may have left, and what the user can do about it.
 pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let is_refused =
-        |to: &&String| proceeding.outcome_at(to) == Some(MailingOutcome::Refused) && !proceeding.is_in_doubt();
-    let refused = view.outgoing.as_ref().map(|outgoing| &outgoing.to).filter(is_refused);
-    let refused = refused.map(|to| say_text(msg!("letter-mail-refused", address = to)));
+    let to = view.outgoing.as_ref().map(|outgoing| &outgoing.to).filter(|_| !proceeding.is_in_doubt());
+    let refused = to.filter(|to| proceeding.outcome_at(to) == Some(MailingOutcome::Refused));
+    let refused = refused.map(|address| say_text(msg!("letter-mail-refused", address)));
     let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else { return html! {} };
     html! {
         div.note.bad.unprinted {
             p { (note) }
             @if let Some(mailing) = proceeding.mishap().filter(|_| proceeding.is_in_doubt()) {
-                form.actions method="post" action=(action(context, view, "step")) {
+                (context.actions_form(below(view, "step"), html! {
                     (hidden_field("by", "email"))
                     (hidden_field("on", String::from(mailing.day())))
                     (value_button("what", "sent", "letter-mail-it-left"))
-                }
+                }))
             } @else {
                 (link_line(correction(view), "letter-mail-correct"))
             }
@@ -147,18 +137,17 @@ fn filing(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Mark
         return html! {};
     }
     let ground = format!("ground-{}", reply.reply);
-    html! {
-        form.part method="post" action=(action(context, view, "file")) {
-            (hidden_field("reply", &reply.reply))
-            (paragraph(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" }))
-            div.field {
-                label for=(ground) { (hinted_label("letter-answer-ground")) }
-                input type="text" id=(ground) name="ground" autocomplete="off";
-            }
-            div.actions {
-                (outcomes(view))
-                @if !reply.aside { (value_button("what", "aside", "letter-reply-do-aside")) }
-            }
+    let fields = html! {
+        (hidden_field("reply", &reply.reply))
+        (paragraph(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" }))
+        div.field {
+            label for=(ground) { (hinted_label("letter-answer-ground")) }
+            input type="text" id=(ground) name="ground" autocomplete="off";
         }
-    }
+        div.actions {
+            (outcomes(view))
+            @if !reply.aside { (value_button("what", "aside", "letter-reply-do-aside")) }
+        }
+    };
+    context.part_form(below(view, "file"), fields)
 }

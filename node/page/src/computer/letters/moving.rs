@@ -74,21 +74,25 @@ fn bodies(group: &Group) -> Markup {
     }
 }
 
+/// Whether the company surely has the old address.
+fn is_sure(company: &CompanyJson) -> bool {
+    company.holds.iter().any(|hold| hold.sure)
+}
+
 fn is_ticked(company: &CompanyJson, role: MoveRole, sent: &FormData) -> bool {
-    if ["street", "postcode", "city"].iter().any(|name| sent.some(name).is_some()) {
+    if ["street", "postcode", "city"].iter().any(|name| sent.has(name)) {
         return sent.all("letter").contains(&company.who.handle.as_str());
     }
     // A connected company that does not follow the address was left out by the user's own choice.
-    company.who.peer.is_none() && (role < MoveRole::Public || company.holds.iter().any(|hold| hold.sure))
+    company.who.peer.is_none() && (role < MoveRole::Public || is_sure(company))
 }
 
 fn choice(company: &CompanyJson, role: MoveRole, id: &str, sent: &FormData) -> Markup {
     let who = &company.who;
     let is_confirmed =
         if role == MoveRole::Other { who.is_confirmed() } else { who.clone().for_a_contract().is_confirmed() };
-    let is_sure = company.holds.iter().any(|hold| hold.sure);
     let hint = html! {
-        (say(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
+        (say(if is_sure(company) { "letter-move-has" } else { "letter-move-may-have" }))
         @if !is_confirmed { " " (say("letter-move-ask-where")) }
     };
     let (name, number) = (format!("number-{}", who.handle), format!("{id}-number"));
@@ -100,7 +104,7 @@ fn choice(company: &CompanyJson, role: MoveRole, id: &str, sent: &FormData) -> M
             div.field.if-ticked {
                 label for=(number) { (say_about("letter-move-number", &who.company)) }
                 input type="text" id=(number) name=(name) autocomplete="off" maxlength="200"
-                    value=(sent.some(&name).or(who.number.as_deref()).unwrap_or_default());
+                    value=(sent.one_or(&name, who.number.as_text()));
             }
         }
     }
@@ -138,18 +142,18 @@ pub async fn write(context: &PageContext, sent: &FormData) -> Result<(), PageErr
 /// Renders the public bodies, which the user tells without Allod.
 pub fn public_bodies(country: &str) -> Markup {
     let groups = Group::all(Vec::new(), country, lang());
-    html! {
-        section.part { (subheading("letter-move-yourself")) @for group in &groups { (bodies(group)) } }
-    }
+    html! { section.part { (subheading("letter-move-yourself")) @for group in &groups { (bodies(group)) } } }
 }
 
 /// Returns the rows for letters written since the address changed, and the rows for those that lack a recipient.
 pub async fn rows(context: &PageContext, changed: Time) -> Result<(Vec<Markup>, Vec<Markup>), PageError> {
     let mut letters = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
-    letters.retain(|one| one.right == RightWord::Rectify && one.state != RequestState::Withdrawn);
-    letters.retain(|one| one.paths.first().is_some_and(|path| path == ADDRESS_PATH));
     letters.retain(|one| {
-        one.letter.as_ref().and_then(|letter| letter.proceeding.written.timestamp()).unwrap_or_default() >= changed.0
+        let written = one.letter.as_ref().and_then(|letter| letter.proceeding.written.timestamp());
+        one.right == RightWord::Rectify
+            && one.state != RequestState::Withdrawn
+            && one.paths.first().is_some_and(|path| path == ADDRESS_PATH)
+            && written.unwrap_or_default() >= changed.0
     });
     let id =
         |one: &RequestJson| addressee(one.letter.as_ref().map_or("", |letter| &letter.proceeding.company), &one.who);

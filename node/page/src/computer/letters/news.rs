@@ -80,9 +80,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ if on < now.after(NEAR) => Rank::Due,
             _ => Rank::Ends,
         };
-        let title = standing(&locale(), request);
+        let (title, link) = (standing(&locale(), request), path(&request.request));
         if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
-            let item = Item::new(Rank::Overdue, title.render(), path(&request.request), note.render());
+            let item = Item::new(Rank::Overdue, title.render(), link, note.render());
             return Some(item.notice(title, "letter-next-send"));
         }
         let line = letter
@@ -90,7 +90,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .and_then(|letter| wording::advice(letter, lang()));
         let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
         let line = line.unwrap_or_else(|| say_text(silence));
-        let item = Item::new(rank, title.render(), path(&request.request), line.render());
+        let item = Item::new(rank, title.render(), link, line.render());
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
             Rank::Overdue if next.what != NextStep::Remind => item.notice(line, title),

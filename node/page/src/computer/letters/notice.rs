@@ -5,17 +5,16 @@
 
 use allod_api::{
     AddCompany, CancellingJson, ContractKind, ContractNotice, FieldJson, Medium, NoticeRequest, RequestRight,
-    RightWord, SentRequestJson, ShowCancelling, ShowCompany, Url, Who,
+    RightWord, SentRequestJson, ShowCancelling, Text, Url, Who,
 };
 use allod_client::ClientError;
 use allod_messages::{letter_format::long_date, letters::contracts, rights::path};
-use allod_protocol::model::refusal::Code;
-use axum::response::Response;
 use clap::ValueEnum;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use super::{
-    draft::{addresses, drop_draft, is_for, language, new_letter, own_name, return_address},
+    draft::{addresses, find_company, is_for, language, new_letter, own_name, replace_draft, return_address},
     hinted_label,
 };
 use crate::{
@@ -36,9 +35,9 @@ fn kind_of(sent: &FormData) -> Option<ContractKind> {
 
 /// The next question, by what `chosen` holds.
 pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
-    let known = match context.try_call(ShowCancelling::new(chosen.one("who"))).await {
-        Ok(known) => known,
-        Err(ClientError::Answered(error)) if error.code == Code::NotFound => CancellingJson {
+    let known = match context.try_call_or_none(ShowCancelling::new(chosen.one("who"))).await {
+        Ok(Some(known)) => known,
+        Ok(None) => CancellingJson {
             company: Who { company: chosen.one("who").to_owned(), ..Who::default() },
             ..CancellingJson::default()
         },
@@ -49,18 +48,17 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     };
     let card = own_details(context).await?;
     match kind_of(chosen) {
-        _ if is_for(chosen, RightWord::Rectify) => Ok(moved(context, chosen, &known, &card)),
+        _ if is_for(chosen, RightWord::Rectify) => moved(context, chosen, &known.company, &card),
         Some(kind) => cancel(context, chosen, kind, &known, &card).await,
-        None => Ok(which_kind(context, chosen, &known, &card)),
+        None => which_kind(context, chosen, &known, &card),
     }
 }
 
-fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, card: &[FieldJson]) -> Response {
+fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, card: &[FieldJson]) -> PageResult {
     let name = &known.company.company;
-    let mut kinds = ContractKind::value_variants().to_vec();
-    kinds.sort_by_key(|kind| Some(*kind) != known.guess);
+    let kinds = ContractKind::value_variants().iter().copied().sorted_by_key(|kind| Some(*kind) != known.guess);
     let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
-    context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).response(html! {
+    context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).show(html! {
         (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to(PATH)) data-still {
             (hidden(chosen, &["who", "draft", "number"]))
@@ -77,16 +75,13 @@ fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, 
                 }
             }
             @if known.contracts.len() > 1 && !is_named {
-                fieldset.part {
-                    legend { (say_about("letter-which-price", name)) }
-                    div.choices {
-                        @for (place, one) in known.contracts.iter().enumerate() {
-                            (Choice::radio("price", &format!("price{place}"), &one.price)
-                                .required(true)
-                                .label(money(&one.price, &one.currency).render()))
-                        }
+                (choice_group(say_about("letter-which-price", name), html! {
+                    @for (place, one) in known.contracts.iter().enumerate() {
+                        (Choice::radio("price", &format!("price{place}"), &one.price)
+                            .required(true)
+                            .label(money(&one.price, &one.currency).render()))
                     }
-                }
+                }))
             } @else { (hidden(chosen, &["price"])) }
             @if own_detail(card, "country").is_empty() {
                 (Field::country(hinted_label("letter-country")))
@@ -119,20 +114,15 @@ async fn cancel(
     };
     let kept = hidden(chosen, &["who", "draft", "kind", "price"]);
     let done = |by: Medium| {
-        context.actions_form(
-            PATH,
-            html! {
-                (kept)
-                (value_button("by", by.word(), say(format!("letter-done-{}", by.word()))))
-            },
-        )
+        let button = value_button("by", by.word(), say(format!("letter-done-{}", by.word())));
+        context.actions_form(PATH, html! { (kept) (button) })
     };
     let [street, postcode, city] = ["street", "postcode", "city"].map(|name| own_detail(card, name));
     let home = format!("{street}, {postcode} {city}");
     let (label, number) = match kind.is_tenancy() {
-        true => ("letter-home", Some(home.as_str()).filter(|_| !street.is_empty())),
+        true => ("letter-home", if street.is_empty() { "" } else { &home }),
         // The remembered number may be that of another contract with this company.
-        false => ("letter-number", company.number.as_deref().filter(|_| known.contracts.len() <= 1)),
+        false => ("letter-number", if known.contracts.len() > 1 { "" } else { company.number.as_text() }),
     };
     let again = request_path(chosen.one("who"), "cancel");
     let again = again.with_some("price", chosen.some("price")).with_some("draft", chosen.some("draft"));
@@ -162,7 +152,7 @@ async fn cancel(
         (context.part_form(PATH, html! {
             (subheading(if instead.is_empty() { "letter-write" } else { "letter-or-write" }))
             (kept)
-            (Field::text("number", hinted_label(label), chosen.some("number").or(number).unwrap_or_default()))
+            (Field::text("number", hinted_label(label), chosen.one_or("number", number)))
             @if rule.is_some_and(|rule| rule.shorter.is_some()) {
                 (Field::text("reason", hinted_label("letter-reason"), chosen.one("reason")))
             }
@@ -179,11 +169,10 @@ async fn cancel(
     })
 }
 
-fn moved(context: &PageContext, chosen: &FormData, known: &CancellingJson, card: &[FieldJson]) -> Response {
-    let company = &known.company;
+fn moved(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJson]) -> PageResult {
     let title = say_text(msg!("letter-move-tell", peer = &company.company));
-    let number = chosen.some("number").or(company.number.as_deref()).unwrap_or_default();
-    context.question(Tab::Companies, &title).response(html! {
+    let number = chosen.one_or("number", company.number.as_text());
+    context.question(Tab::Companies, &title).show(html! {
         (back("/move/sent", "page-move-title"))
         form.part method="post" action=(context.to(PATH)) data-still {
             h1 { (title) }
@@ -217,7 +206,7 @@ fn recipient(context: &PageContext, chosen: &FormData, company: &Who, card: &[Fi
     html! {
         (own_name(chosen, card))
         @if to.is_empty() { (fields) } @else {
-            details open[context.said.is_some() || chosen.some("draft").is_some()] {
+            details open[context.said.is_some() || chosen.has("draft")] {
                 summary { span { (msg!("letter-goes-to", to = to.replace('\n', ", ").as_str())) } }
                 div.opened { (fields) }
             }
@@ -249,7 +238,7 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
 /// Notes the number and the recipient with the company, and then makes the request.
 async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
     let (who, number, kind) = (sent.one("who"), sent.one("number"), kind_of(sent).unwrap_or_default());
-    let known = context.try_call_or_none(ShowCompany::new(who)).await?.map(|company| company.who);
+    let known = find_company(context, who).await?;
     let (guessed_email, guessed_address) = sent.exact("guess").split_once(' ').unwrap_or_default();
     let [email, address] = [("email", guessed_email), ("address", guessed_address)]
         .map(|(name, guess)| sent.one_or(name, guess).replace('\r', ""));
@@ -271,7 +260,5 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
         let by = Medium::from_str(sent.one("by"), false).ok();
         letter(RightWord::Cancel).contract(NoticeRequest { kind, reason, price, by })
     };
-    let made = context.try_call(new).await?;
-    drop_draft(context, sent.one("draft")).await?;
-    Ok(made)
+    replace_draft(context, new, sent).await
 }

@@ -7,29 +7,21 @@ use allod_messages::{
     rights::path,
 };
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::{hinted_label, load, mail, step_of};
+use super::{below, hinted_label, letter_path, load, mail, step_of};
 use crate::{
-    framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, nothing_there, parts::*,
-    },
+    framework::{Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, nothing_there, parts::*},
     rights::new::hidden,
 };
-
-pub fn routes() -> Routes {
-    Routes::new()
-        .get("/requests/{id}/letter/{place}", read)
-        .get_post("/requests/{id}/write", preview, preview)
-        .get("/requests/{id}/sent", sending)
-}
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
     letter_format::download(&letter, &proceeding.stem(place), format, &proceeding.enclosed(place))
 }
 
-async fn read(context: PageContext, named: String, wanted: FormData) -> PageResult {
+pub async fn read(context: PageContext, named: String, wanted: FormData) -> PageResult {
     let (id, place) = named.rsplit_once('/').unwrap_or_default();
     let view = load(&context, id).await?;
     let is_letter = |place: &usize| view.proceeding.steps.get(*place).is_some_and(|step| step.letter.is_some());
@@ -43,21 +35,21 @@ async fn read(context: PageContext, named: String, wanted: FormData) -> PageResu
 /// Shows a stored letter, with the ways to send it if it has not been sent yet.
 pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
     let proceeding = &view.proceeding;
-    let (home, step) = (path(&proceeding.request), &proceeding.steps[place]);
+    let step = &proceeding.steps[place];
     let sendable = view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty());
     let change = match step.what {
         StepKind::Request => format!("/requests/new?draft={}", proceeding.request),
-        StepKind::Reminder => format!("{home}/write?what=reminder"),
-        _ => format!("{home}/write?what=complaint"),
+        StepKind::Reminder => below(view, "write?what=reminder"),
+        _ => below(view, "write?what=complaint"),
     };
     let by_hand = html! {
-        form.stack.unprinted action={ (home) "/sent" } {
+        form.stack.unprinted action=(below(view, "sent")) {
             @if sendable.is_none() { (cautions(view, step)) }
             (ways(view, step))
             (submit_or("letter-get-ready", change, "letter-change"))
         }
     };
-    let below = html! {
+    let controls = html! {
         @if view.standing.next == NextStep::Send && place == proceeding.newest() {
             @if let Some(outgoing) = sendable {
                 (mail::send_form(context, view, outgoing, &cautions(view, step)))
@@ -69,19 +61,19 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
                 }
             }
             @if place == 0 {
-                (context.actions_form(format!("{home}/step"), html! {
+                (context.actions_form(below(view, "step"), html! {
                     button.plain name="what" value="withdrawn" { (say("letter-discard")) }
                 }))
             }
         } @else {
-            (downloads(proceeding, place, ""))
+            (downloads(view, place, ""))
         }
     };
-    screen(context, view, place, &format!("letter-title-{}", step.what.word()), &below)
+    screen(context, view, place, &format!("letter-title-{}", step.what.word()), &controls)
 }
 
 /// Previews a reminder or a complaint. Nothing is stored until the user confirms it.
-async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (asked, home) = (step_of(&id, &sent).dry_run(true), path(&id));
     let draft = context.call_or_back(&asked, &home).await?;
     let Some(view) = draft.request.letter.filter(|_| asked.what.is_letter()) else {
@@ -91,12 +83,13 @@ async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult
     if let Some(format) = sent.some("format") {
         return Ok(download(&view.proceeding, place, format));
     }
-    let (step, again) = (&view.proceeding.steps[place], context.to(format!("{home}/write")));
-    let below = html! {
+    let step = &view.proceeding.steps[place];
+    let action = format!("{home}/{}", if view.over_allod { "write" } else { "step" });
+    let controls = html! {
         // A change is shown in the letter before it can be stored.
         details.unprinted open[step.what == StepKind::Complaint] {
             (summary_line("letter-change"))
-            form.opened method="post" action=(again) {
+            (context.opened_form(format!("{home}/write"), html! {
                 (TextArea::new("text", "letter-own-words", &asked.text).max_length(4000))
                 @if step.what == StepKind::Complaint && !view.proceeding.is_about_contract() {
                     div.choice {
@@ -105,11 +98,9 @@ async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult
                     }
                 }
                 div.actions { (value_button("what", &asked.what.word(), "letter-update")) }
-            }
+            }))
         }
-        form.stack.unprinted method="post"
-            action=(if view.over_allod { again.clone() } else { context.to(format!("{home}/step")) })
-        {
+        form.stack.unprinted method="post" action=(context.to(action)) {
             (hidden(&sent, &["what", "text", "named"]))
             (cautions(&view, step))
             (ways(&view, step))
@@ -125,10 +116,10 @@ async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult
             }
         }
     };
-    Ok(screen(&context, &view, place, &format!("letter-offer-{}", step.what.word()), &below))
+    Ok(screen(&context, &view, place, &format!("letter-offer-{}", step.what.word()), &controls))
 }
 
-fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, below: &Markup) -> Response {
+fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, controls: &Markup) -> Response {
     let (proceeding, lang) = (&view.proceeding, lang());
     let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
     let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
@@ -157,7 +148,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
                 }
             }
         }
-        (below)
+        (controls)
     })
 }
 
@@ -226,14 +217,13 @@ fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
     }
 }
 
-fn downloads(proceeding: &Proceeding, place: usize, best: &str) -> Markup {
-    let mut formats = FORMATS.to_vec();
-    formats.retain(|format| *format == "pdf" || standing::paper_ways(proceeding, place).is_none());
-    formats.sort_by_key(|format| *format != best);
+fn downloads(view: &LetterJson, place: usize, best: &str) -> Markup {
+    let is_paper = standing::paper_ways(&view.proceeding, place).is_some();
+    let formats = FORMATS.into_iter().filter(|format| !is_paper || *format == "pdf");
     html! {
         div.actions {
-            @for format in formats {
-                a.button[format == best] href={ (path(&proceeding.request)) "/letter/" (place) "?format=" (format) } {
+            @for format in formats.sorted_by_key(|format| *format != best) {
+                a.button[format == best] href={ (letter_path(view, place)) "?format=" (format) } {
                     (say(format!("letter-as-{format}")))
                 }
             }
@@ -242,7 +232,7 @@ fn downloads(proceeding: &Proceeding, place: usize, best: &str) -> Markup {
 }
 
 /// Offers the newest letter in the chosen format, and asks when it was sent.
-async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
+pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
     let view = load(&context, &id).await?;
     let (proceeding, home) = (&view.proceeding, path(&id));
     let place = proceeding.newest();
@@ -273,10 +263,10 @@ async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult
             @if is_printed && place == 0 && letter.from.len() < 3 {
                 p.note {
                     (say("letter-no-return")) " "
-                    a href={ "/requests/new?return=yes&draft=" (proceeding.request) } { (say("letter-return")) }
+                    (link_to(format!("/requests/new?return=yes&draft={}", proceeding.request), "letter-return"))
                 }
             }
-            (downloads(proceeding, place, if is_printed { "pdf" } else { "" }))
+            (downloads(&view, place, if is_printed { "pdf" } else { "" }))
         }
         (context.part_form(format!("{home}/step"), html! {
             @if before.is_none() { (subheading("letter-when")) }

@@ -1,10 +1,9 @@
 //! The table of payments that the screens share.
 
-use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson};
+use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson, Text};
 use allod_core::finance::sums::Flow;
 use allod_messages::insights::figures::{counted, group_name};
 use maud::{Markup, Render, html};
-use rust_decimal::Decimal;
 
 use crate::{
     computer::{
@@ -25,7 +24,7 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
             thead {
                 tr {
                     @for id in ["payments-column-date", "payments-column-payee", "insights-column-category"] {
-                        th scope="col" { (say(id)) }
+                        (column_head(id))
                     }
                     th.number scope="col" { (say("insights-column-sum")) }
                 }
@@ -46,7 +45,6 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
 }
 
 fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
-    let amount = payment.amount.parse::<Decimal>();
     let name = match &payment.payee {
         Some(payee) => bdi(payee),
         None if payment.category == "cash" => group_name(&locale(), &payment.category).render(),
@@ -63,7 +61,7 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
                 a.yours href=(record_path(&payment.record)) { (name) } " " span.hint { (bdi(&payment.label)) }
             }
             td.sort { (category(context, payment)) }
-            td.number { @if let Ok(amount) = amount { (locale().money(amount, &payment.currency)) } }
+            td.number { @if let Ok(amount) = payment.amount.parse() { (locale().money(amount, &payment.currency)) } }
         }
     }
 }
@@ -77,7 +75,7 @@ fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
         payee if payment.credit => {
             let id = payment.record.strip_prefix(PAYMENT_PREFIX).unwrap_or_default();
             let controls = credit_controls(id, category, payment.guessed);
-            form(context, payee.as_deref().unwrap_or_default(), &back, controls)
+            form(context, payee.as_text(), &back, controls)
         }
         Some(payee) if is_spent || category == OWN => {
             form(context, payee, &back, category_controls(payee, category, payment.guessed))

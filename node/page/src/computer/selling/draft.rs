@@ -2,13 +2,14 @@
 //!
 //! A file can say more than the form. When such an offer is changed, those parts stay as they are.
 
-use allod_api::Text;
+use allod_api::{Text, to_texts};
 use allod_formats::offer::facts;
-use allod_messages::{Lang, answers, selling, typed};
+use allod_messages::{Lang, answers, buying, selling, typed};
 use allod_protocol::model::{
     market::{Category, ComputedAnswer},
     value::Type,
 };
+use itertools::chain;
 use serde_json::Value;
 
 use crate::{
@@ -77,7 +78,7 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
         (min.is_some() || max.is_some()).then(|| Criterion { answer: answer.as_str().into(), min, max, is: None })
     });
     let ticked = ask_form::offered().into_iter().filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
-    let areas = |text: &str| text.split([',', ';', ' ']).filter(|area| !area.is_empty()).map(str::to_owned).collect();
+    let areas = |text: &str| to_texts(text.split([',', ';', ' ']).filter(|area| !area.is_empty()));
     Some(OfferFile {
         name: text("name"),
         category: Some(category.as_str().into()),
@@ -89,7 +90,7 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
             monthly: figure("price-monthly"),
             ..energy
         },
-        requires: sent.some("adult").map(|_| adult()).into_iter().chain(bounds).chain(rest.requires).collect(),
+        requires: chain!(sent.has("adult").then(adult), bounds, rest.requires).collect(),
         facts: facts::of(category).iter().filter_map(fact).collect(),
         asks: ticked.flat_map(|(_, selectors)| selectors).chain(rest.asks).collect(),
         purpose: text("purpose"),
@@ -110,7 +111,7 @@ fn number(text: &str, lang: Lang) -> String {
 
 /// The form as it is filled in for this file, and what it leaves out.
 pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
-    let number = |text: &str| text.replace('.', if lang() == Lang::French { "," } else { "." });
+    let number = |text: &str| buying::figure(lang(), text);
     let last_day = time(file.valid.as_text()).and_then(|until| locale().local_date(until));
     let mut form = FormData::of(&[
         ("name", file.name.as_text()),

@@ -14,11 +14,13 @@ use maud::{Markup, Render, html};
 
 use super::draft::{Rest, bound_name, bounded};
 use crate::{
-    computer::offer_file::OfferFile,
+    computer::{
+        offer_file::OfferFile,
+        offer_form::{Mistake, select},
+    },
     framework::{
         Choice, FormData, PageContext, PageError,
         ask_form::{self, PURPOSES},
-        bdi,
         parts::*,
     },
 };
@@ -26,33 +28,20 @@ use crate::{
 /// How long the company may keep what it asks for.
 const KEEPS: [&str; 3] = ["30d", "1y", "3y"];
 
-/// What is wrong with a form.
-pub struct Wrong {
-    /// The control that it is about, or else empty.
-    control: String,
-    said: Markup,
+/// Words a mistake with the control's own sentence, or else with that of the fault.
+pub fn mistake(control: &str, fault: &str) -> Mistake {
+    let ids = [control, fault].map(|end| format!("offers-wrong-{end}"));
+    Mistake::at(control, say(ids.iter().find(|id| locale().has(id)).map_or("offers-wrong-other", String::as_str)))
 }
 
-impl Wrong {
-    pub fn at(control: &str, id: &str) -> Self {
-        Self { control: control.to_owned(), said: say(id) }
-    }
-
-    /// Takes the control's own sentence, or else that of the fault.
-    pub fn of(control: &str, fault: &str) -> Self {
-        let ids = [control, fault].map(|end| format!("offers-wrong-{end}"));
-        Self::at(control, ids.iter().find(|id| locale().has(id)).map_or("offers-wrong-other", String::as_str))
-    }
-
-    /// Words the route's refusal.
-    pub fn refused(context: &PageContext, error: &ClientError) -> Result<Self, PageError> {
-        match error {
-            ClientError::Answered(error) if error.id == "node-bad-offer" => {
-                let member = error.fact("member").split('[').next().unwrap_or_default();
-                Ok(Self::of(&member.replace('.', "-"), error.fact("fault")))
-            }
-            error => Ok(Self { control: String::new(), said: bdi(&context.refusal(error)?) }),
+/// Words the route's refusal.
+pub fn refused(context: &PageContext, error: &ClientError) -> Result<Mistake, PageError> {
+    match error {
+        ClientError::Answered(error) if error.id == "node-bad-offer" => {
+            let member = error.fact("member").split('[').next().unwrap_or_default();
+            Ok(mistake(&member.replace('.', "-"), error.fact("fault")))
         }
+        error => Mistake::refused(context, error),
     }
 }
 
@@ -61,7 +50,7 @@ pub struct Form<'f> {
     pub category: Category,
     pub sent: &'f FormData,
     pub rest: &'f Rest,
-    pub wrong: Option<&'f Wrong>,
+    pub wrong: Option<&'f Mistake>,
     /// Whether it answers one wish, and so names no areas.
     pub is_quote: bool,
 }
@@ -82,8 +71,8 @@ impl Form<'_> {
             (self.price())
             (self.asks())
             div.tight {
-                (self.drawer("offers-form-facts", "facts", self.facts()))
-                (self.drawer("offers-form-requires", "requires", self.requires()))
+                (self.drawer("offers-form-facts", |name| name.starts_with("facts"), self.facts()))
+                (self.drawer("offers-form-requires", is_criterion, self.requires()))
             }
             (self.line("valid", "date"))
             (aside("offers-form-terms"))
@@ -136,19 +125,18 @@ impl Form<'_> {
     /// A list of the usual values, followed by the offer's own if that is another.
     fn usual_or_own(&self, name: &str, label: impl Phrase, usual: &[&str], text: fn(&str) -> String) -> Markup {
         let all = usual.iter().copied().chain(self.sent.some(name).filter(|own| !usual.contains(own)));
-        self.select(name, label, all.map(|value| (value, text(value))))
+        select(self.sent, name, label.markup(), &Vec::from_iter(all.map(|value| (value, text(value)))), false)
     }
 
     fn facts(&self) -> Markup {
         let answers = [("", "offers-not-stated"), ("true", "page-yes"), ("false", "page-no")];
+        let answers = answers.map(|(value, id)| (value, say_text(id)));
         html! {
             (aside("offers-form-facts-how"))
             @for fact in facts::of(self.category) {
-                @let (name, label) = (format!("facts-{}", fact.name), html! { (fact.label(lang())) });
+                @let (name, label) = (format!("facts-{}", fact.name), fact.label(lang()).render());
                 @match fact.of {
-                    Type::Boolean => {
-                        (self.select(&name, label, answers.into_iter().map(|(value, id)| (value, say_text(id)))))
-                    }
+                    Type::Boolean => (select(self.sent, &name, label, &answers, false)),
                     Type::Text => (self.input(&name, "text", label)),
                     _ => (self.input(&name, "decimal", label)),
                 }
@@ -176,12 +164,8 @@ impl Form<'_> {
         }
     }
 
-    /// A part that most offers do without. It is open if it holds something, or is wrong.
-    fn drawer(&self, title: &str, part: &str, content: Markup) -> Markup {
-        let is_its = |name: &str| match part {
-            "facts" => name.starts_with("facts"),
-            _ => matches!(name, "adult" | "requires") || name.ends_with("-min") || name.ends_with("-max"),
-        };
+    /// A part that most offers do without. It is open if one of its controls holds something, or is wrong.
+    fn drawer(&self, title: &str, is_its: fn(&str) -> bool, content: Markup) -> Markup {
         let is_open = self.sent.filled("").iter().any(|(name, _)| is_its(name))
             || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
         html! { details open[is_open] { summary { span { (say(title)) } } div.opened { (content) } } }
@@ -205,19 +189,10 @@ impl Form<'_> {
             }
         }
     }
+}
 
-    fn select<'v>(&self, name: &str, label: impl Phrase, options: impl Iterator<Item = (&'v str, String)>) -> Markup {
-        html! {
-            div.field {
-                label for=(name) { (label.markup()) }
-                select id=(name) name=(name) {
-                    @for (value, text) in options {
-                        option value=(value) selected[self.sent.one(name) == value] { (text) }
-                    }
-                }
-            }
-        }
-    }
+fn is_criterion(control: &str) -> bool {
+    matches!(control, "adult" | "requires") || control.ends_with("-min") || control.ends_with("-max")
 }
 
 /// A duration of a file, such as `30d`, in words.

@@ -6,7 +6,7 @@ use allod_api::{ListOwnOffers, SellingJson, ShowSelling};
 use allod_client::ClientError;
 use allod_formats::time_text::now;
 use allod_messages::customers::when;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{WISHES, path};
 use crate::{
@@ -22,12 +22,12 @@ const OFFERS_READ: usize = 200;
 
 /// The news for the notifications.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    Ok(waiting(&reader.call(ShowSelling::new()).await?).into_iter().collect())
+    Ok(Vec::from_iter(waiting(&reader.call(ShowSelling::new()).await?)))
 }
 
 fn waiting(selling: &SellingJson) -> Option<Item> {
     let (title, line) = (say_text(msg!("offers-today-wishes", count = selling.unanswered)), "offers-today-how");
-    let item = Item::new(Rank::Waits, html! { (title) }, format!("{WISHES}?from=customers"), line);
+    let item = Item::new(Rank::Waits, title.render(), format!("{WISHES}?from=customers"), line);
     (selling.unanswered > 0).then(|| item.notice(title, line))
 }
 
@@ -43,17 +43,12 @@ pub async fn today(reader: &Reader) -> Result<(Option<Item>, Option<Markup>), Cl
         section.part {
             (subheading("offers-place"))
             @if selling.on_boards > 0 {
-                p {
-                    a href={ (WISHES) "?from=markets" } {
-                        (msg!("offers-today-markets", count = selling.on_boards))
-                    }
-                }
+                (link_line(format!("{WISHES}?from=markets"), msg!("offers-today-markets", count = selling.on_boards)))
             }
             ul.happened {
                 @for (offer, choice) in choices.iter().take(CHOICES_SHOWN) {
-                    @let chosen = name_link(path(&offer.offer), &offer.name);
-                    @let said = msg!("offers-today-chosen", who = link(&choice.who), offer = chosen);
-                    li { (when(&locale(), choice.at)) p { (said) } }
+                    @let (who, offer) = (link(&choice.who), name_link(path(&offer.offer), &offer.name));
+                    li { (when(&locale(), choice.at)) p { (msg!("offers-today-chosen", who, offer)) } }
                 }
             }
         }

@@ -14,11 +14,11 @@ use super::{
     WISHES, category_of,
     draft::{self, Rest},
     fetch,
-    form::{self, Form, Wrong},
-    markets, path, places, selling,
+    form::{self, Form},
+    markets, more, path, places, selling,
 };
 use crate::{
-    computer::customers::link,
+    computer::{customers::link, offer_form::Mistake},
     framework::{Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bdi, parts::*},
     terms,
 };
@@ -43,9 +43,7 @@ pub async fn list(context: PageContext, asked: FormData) -> PageResult {
         @if page.cut { p.note { (say("offers-cut")) } }
         @if page.found > 1 || is_filtered { (filters(&asked)) }
         (ledger(&page.items, row))
-        @if let Some(next) = &page.next {
-            p { a rel="next" href=(filtered.with("after", next).as_str()) { (say("page-more")) } }
-        }
+        (more(filtered, page.next))
         section.part {
             (subheading("offers-wishes-whence"))
             (paragraph("offers-wishes-whence-how"))
@@ -75,8 +73,7 @@ fn filters(asked: &FormData) -> Markup {
 }
 
 fn title(wish: &IntentJson) -> Markup {
-    let category = wording::category(lang(), &wish.category);
-    say(msg!("offers-wish-title", category, area = &wish.area))
+    say(msg!("offers-wish-title", category = wording::category(lang(), &wish.category), area = &wish.area))
 }
 
 fn until(wish: &IntentJson) -> Markup {
@@ -119,10 +116,11 @@ pub async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 /// The wish, and below it the ways to answer. `tried` is a form that was refused.
-async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, Wrong)>) -> PageResult {
+async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, &Mistake)>) -> PageResult {
     let (selling, (wish, category)) = (selling(context).await?, open(context, id).await?);
     let empty = form::empty(&selling, &say_text("offers-plain-name"));
-    let (sent, wrong) = tried.as_ref().map_or((&empty, None), |(sent, wrong)| (*sent, Some(wrong)));
+    let (sent, wrong) = tried.unzip();
+    let sent = sent.unwrap_or(&empty);
     let form = Form { category, sent, rest: &Rest::default(), wrong, is_quote: true };
     let mut quotes = Vec::new();
     for quote in &wish.quotes {
@@ -194,7 +192,7 @@ fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) 
                 (legend("offers-reuse-title"))
                 @for offer in fitting {
                     (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
-                        .titled(bdi(&offer.name), html! { (wording::price(lang(), &offer.file)) }))
+                        .titled(bdi(&offer.name), wording::price(lang(), &offer.file).render()))
                 }
             }
             (terms_choice(wish, &FormData::default(), "reused-terms"))
@@ -206,13 +204,13 @@ fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) 
 pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (_, category) = open(&context, &id).await?;
     let wrong = match draft::file(category, &sent, Rest::default()) {
-        None => Wrong::of("hours", ""),
+        None => form::mistake("hours", ""),
         Some(file) => match send(&context, &id, file.to_json(), &sent).await {
             Ok(done) => return Ok(done),
-            Err(error) => Wrong::refused(&context, &error)?,
+            Err(error) => form::refused(&context, &error)?,
         },
     };
-    answering(&context, &id, Some((&sent, wrong))).await
+    answering(&context, &id, Some((&sent, &wrong))).await
 }
 
 pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResult {
