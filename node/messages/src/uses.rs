@@ -5,16 +5,8 @@ use std::{collections::BTreeMap, fs, path::Path};
 use crate::{Lang, tests::facts_used};
 
 /// What stands before a message's id, without white space. Other types have methods of these names too.
-const OPENINGS: [&str; 8] = [
-    "msg!(",
-    "locale.say(",
-    "locale.text(",
-    "screen.say(",
-    "messages.text(",
-    ").say(",
-    ").text(",
-    "CliError::usage(",
-];
+const OPENINGS: [&str; 8] =
+    ["msg!(", "locale.say(", "locale.text(", "screen.say(", "messages.text(", ").say(", ").text(", "CliError::usage("];
 /// The types of the parameters through which the page's functions take an id.
 const PHRASES: [&str; 3] = [":impl Phrase", ":impl Title", ":impl Into<Message>"];
 

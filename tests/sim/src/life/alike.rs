@@ -4,6 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::cases,
+    exchanges::offers::PeerWish,
+    model::{id::RelationshipId, market::IntentId},
+    peer::case::Case,
     sharing::grant::Grant,
     step::{
         command::{Direction, Mode, PeerState, Purge},
@@ -16,6 +19,8 @@ use crate::network::NodeId;
 
 /// How long after a grant's end both sides have exchanged their entries about it.
 const HEARD_AFTER: Duration = Duration::from_secs(900);
+/// How long the wishes of a life are open.
+const WISH_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 
 impl Life {
     /// Checks that both sides have the first node's log, and agree on each case that it began.
@@ -42,11 +47,9 @@ impl Life {
         let differ = self.world.inspect(one, |ours| {
             self.world.inspect(other, |tx| cases::disagreements((ours, shown.id), (tx, theirs.id)))
         });
-        assert_eq!(
-            differ,
-            Ok(Vec::new()),
-            "{peer} has all that {name} wrote, and lacks these or sees them differently"
-        );
+        let mut differ = differ.expect("both stores are intact");
+        differ.retain(|id| !self.is_wish_that_timed_out((one, other), theirs.id, id));
+        assert!(differ.is_empty(), "{peer} has all that {name} wrote, and lacks or sees differently: {differ:?}");
         for given in here.grants.iter().filter(|grant| grant.direction == Direction::Given) {
             let held = there.grants.iter().find(|held| held.id == given.id).expect("both sides have each case");
             let read = self.model.handed(other, given.id);
@@ -74,6 +77,15 @@ impl Life {
             }
             self.check_end((one, given), (other, held));
         }
+    }
+
+    /// Whether a company may have deleted this wish by its own clock, while a wrong clock keeps it open for the person.
+    fn is_wish_that_timed_out(&self, (person, company): (NodeId, NodeId), peer: RelationshipId, id: &str) -> bool {
+        let Some(wish) = IntentId::whole(id) else { return false };
+        let latest_clock = Duration::from_micros(self.world.now_us) + Duration::from_millis(2 * self.wrong_by_ms);
+        [person, company].iter().any(|node| !self.model.had_the_right_time(*node))
+            && latest_clock >= WISH_LIFETIME
+            && self.world.inspect(company, |tx| matches!(PeerWish::find(tx, peer, wish), Ok(None)))
     }
 
     /// Checks that a grant has ended on both sides or neither, whatever the clocks did, and on both if its time is

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
+    exchanges::rights::{self, Right},
     model::refusal::Code,
     peer::{
         incarnation,
@@ -267,8 +268,21 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
     assert!(world.peer(alice, shop).next_visit.is_some());
     // The command waits for its dial, so no link ends meanwhile.
     let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
-    let (_, told) = world.told(alice, command).unwrap();
+    let waits = world.give(alice, command);
+    let old_log = world.peer(alice, shop).mine_seq;
+    while world.peer(alice, shop).mine_seq >= old_log {
+        assert!(world.step());
+    }
+    // The new log grows past the old entry's number while the command could still be waiting.
+    for _ in 0..old_log {
+        let (peer, text) = ("shop".to_owned(), String::new());
+        world.give(alice, rights::New { peer, right: Right::Access, paths: Vec::new(), text });
+    }
+    let Came::Answer(Ok((_, told))) = world.awaited(waits) else { panic!("the loan was not made") };
     assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)));
+    world.run_for(Duration::from_secs(1));
+    let shop = world.peer(alice, shop);
+    assert!(shop.mine_seq >= old_log && shop.queued == 0, "the new log did not arrive in time to be mistaken");
 }
 
 #[test]

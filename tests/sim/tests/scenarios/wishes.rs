@@ -523,3 +523,22 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
     answering::done(&mut world, volt, erasure);
     assert!(open_at(&mut world, volt).is_empty() && world.rows(volt, Table::Offers) == 0);
 }
+
+#[test]
+fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ahead() {
+    let mut world = World::seeded(91_230_551);
+    let (ana, volt) = world.paired("ana", "volt");
+    world.set_clock_ahead(ana, 9 * 86_400_000);
+    let wish = world.done(ana, trade::wish(None)).id;
+    world.done(ana, sending(wish, "volt"));
+    world.set_clock_ahead(ana, 0);
+    assert_eq!(open_at(&mut world, volt).len(), 1);
+    world.run_for(34 * DAY);
+    assert!(open_at(&mut world, volt).is_empty());
+    // The end of a wish that the company no longer knows does no harm.
+    assert!(world.done(ana, wishes::Show(wish.long())).ended.is_none());
+    world.done(ana, wishes::Close(wish.long()));
+    world.settle();
+    assert_eq!(world.peer(ana, volt).queued, 0);
+    world.verify(volt);
+}
