@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::rights::{self, Right},
     model::refusal::Code,
     peer::{
         incarnation,
@@ -253,36 +252,33 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
 
 #[test]
 fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_arrived() {
-    let mut world = World::seeded(4_317);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
-    world.pair(shop, alice);
-    world.set(alice, PHONE, "0123");
-    world.settle();
-    let home = backup(&world, shop);
-    let mut dismissing = Evil::takes_over(&mut world, shop, alice);
-    let dismissal = dismissing.sealed_bytes(&Dismissal { seconds: 3_600 }.to_bytes());
-    dismissing.sends(&mut world, dismissal);
-    world.break_link(dismissing.link());
-    world.run_for(Duration::from_secs(5));
-    world.put_back(shop, home);
-    assert!(world.peer(alice, shop).next_visit.is_some());
-    // The command waits for its dial, so no link ends meanwhile.
-    let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
-    let waits = world.give(alice, command);
-    let old_log = world.peer(alice, shop).mine_seq;
-    while world.peer(alice, shop).mine_seq >= old_log {
-        assert!(world.step());
+    // The loan is made at each step of the call, up to the one in which Alice learns of the restore.
+    for steps in 0.. {
+        let mut world = World::seeded(4_317);
+        let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+        world.pair(shop, alice);
+        world.set(alice, PHONE, "0123");
+        world.settle();
+        let home = backup(&world, shop);
+        let mut dismissing = Evil::takes_over(&mut world, shop, alice);
+        let dismissal = dismissing.sealed_bytes(&Dismissal { seconds: 3_600 }.to_bytes());
+        dismissing.sends(&mut world, dismissal);
+        world.break_link(dismissing.link());
+        world.run_for(Duration::from_secs(5));
+        world.put_back(shop, home);
+        let before = world.peer(alice, shop);
+        assert!(before.next_visit.is_some());
+        world.give(alice, command::Sync { peer: None });
+        (0..steps).for_each(|_| assert!(world.step()));
+        if world.peer(alice, shop).mine_seq != before.mine_seq {
+            assert!(steps > 1, "no loan was made during the call");
+            return;
+        }
+        let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
+        let (_, told) = world.told(alice, command).unwrap();
+        assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)), "{steps}");
+        assert!(steps < 100, "Alice did not call");
     }
-    // The new log grows past the old entry's number while the command could still be waiting.
-    for _ in 0..old_log {
-        let (peer, text) = ("shop".to_owned(), String::new());
-        world.give(alice, rights::New { peer, right: Right::Access, paths: Vec::new(), text });
-    }
-    let Came::Answer(Ok((_, told))) = world.awaited(waits) else { panic!("the loan was not made") };
-    assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)));
-    world.run_for(Duration::from_secs(1));
-    let shop = world.peer(alice, shop);
-    assert!(shop.mine_seq >= old_log && shop.queued == 0, "the new log did not arrive in time to be mistaken");
 }
 
 #[test]
