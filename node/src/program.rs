@@ -127,6 +127,9 @@ fn parse(command: &mut Command, typed: &[OsString]) -> Result<(Arguments, ArgMat
 
 fn start(typed: Vec<OsString>) -> Done {
     let lang = lang();
+    if usage::asks_for_all_commands(&typed) {
+        return help::all();
+    }
     // Formatting the help takes longer than most commands do, so only a line that needs it pays for it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
         let mut command =

@@ -81,7 +81,7 @@ mod terms;
 pub use self::assistants::mcp::serve as serve_mcp;
 use self::terminal::{Session, error::Done, notes::Notes};
 
-/// Joins the features' commands. `allod --help` lists them in this order.
+/// Joins the features' commands. The manual lists them in this order.
 macro_rules! features {
     ($($feature:ident,)+) => {
         #[derive(clap::Subcommand)]

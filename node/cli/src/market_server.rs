@@ -37,7 +37,7 @@ const LINK_WAIT: Duration = Duration::from_secs(5);
 pub enum OperatorCommand {
     Serve(Serve),
     Ban {
-        #[arg(value_name = "DOMAIN|WISH|URL")]
+        #[arg(value_name = "DOMAIN|REQUEST|URL")]
         what: Option<String>,
         #[arg(long, requires = "what")]
         undo: bool,

@@ -31,7 +31,7 @@ commands! {
 
 #[derive(Args)]
 pub struct IntentsArgs {
-    #[arg(value_name = "WISH", conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
+    #[arg(value_name = "REQUEST", conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
     intent: Option<String>,
     #[arg(long)]
     category: Option<String>,
@@ -54,7 +54,7 @@ pub enum SellerCommand {
 
 #[derive(Args)]
 pub struct MakeArgs {
-    #[arg(value_name = "WISH")]
+    #[arg(value_name = "REQUEST")]
     intent: String,
     #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
     price: Option<String>,

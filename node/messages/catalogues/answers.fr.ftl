@@ -85,7 +85,7 @@ answers-place = Réponses
 answers-page-title = Des réponses à la place de vos données
 answers-page-lead = Une entreprise n’a souvent besoin que d’une réponse, comme « 18 ans ou plus ». Elle ne voit jamais ce qui a servi au calcul.
 answers-page-fixed = Elle est partie ce mois-ci et ne changera donc pas avant le prochain.
-answers-page-delicate = Celle-ci est sensible : il lui faut toujours un oui à part.
+answers-page-delicate = Celle-ci est sensible : vous devez toujours l’accepter séparément.
 answers-page-holder = { $peer } a la réponse que vous avez prêtée en { $month }.
 answers-page-lacks = Pour cela, il faut à Allod { $missing ->
         [birthday] votre date de naissance, avec l’année.
@@ -95,7 +95,7 @@ answers-page-lacks = Pour cela, il faut à Allod { $missing ->
        *[statements] des relevés bancaires pour trois des douze mois qui précèdent celui-ci.
     }
 answers-page-fill = Compléter vos coordonnées
-answers-page-import = Ajouter un fichier
+answers-page-import = Importer un fichier
 answers-ask-missing = Il manque des données à Allod pour { $things }.
 answers-ask-see = Voir ce qui manque
 answers-asking = Demander une réponse à la place des données

@@ -1,6 +1,6 @@
 ## Erreurs.
 
-no-such-ask = Aucune demande n’a l’identifiant { $id }.
+no-such-ask = Aucune demande d’informations n’a l’identifiant { $id }.
     .try = allod asks
 ask-is-over = La demande { $id } est déjà { $state ->
     [granted] acceptée
@@ -16,12 +16,12 @@ not-own-ask = La demande { $id } ne peut être retirée que par son auteur.
     .try = allod decline { $id }
 not-asked = Cette demande ne porte pas sur { $selector }.
     .try = allod asks --in
-too-many-grants = Vous avez fait à { $peer } autant de prêts qu’une relation en admet pour l’instant. De la place se libère chaque mois.
+too-many-grants = Vous avez atteint pour l’instant le nombre maximal de prêts à { $peer }. Vous pouvez en faire de nouveaux chaque mois.
     .try = plus tard ; vos prêts en cours continuent, et vous pouvez les reprendre
 too-many-asks = { $peer } a déjà { $most } demandes de votre part en attente. C’est le maximum.
     .try = allod asks --out
 ask-everybody-busy = Allod envoie encore une demande à tous vos clients, et en est à { $count }.
-    .try = la même chose dans une minute
+    .try = la même commande dans une minute
 ask-everybody-stopped = Le disque est plein : Allod s’est arrêté après avoir sollicité { $count } de vos clients.
     .try = faites de la place, puis recommencez : personne ne reçoit la demande deux fois
 cli-ask-no-value = Avant de prêter, il vous faut renseigner { $missing }.
@@ -36,29 +36,29 @@ cli-nothing-chosen = Vous n’avez rien choisi dans la demande { $ask }.
 
 ## Affichage.
 
-answer-optional-ask = Prêter aussi { $selector } ? C’est au choix.
+answer-optional-ask = Prêter aussi { $selector } ? C’est facultatif.
 answer-delicate-ask = { $selector } est une information sensible. La prêter quand même ?
 answer-delicate-left-out = { $selector } est une information sensible et reste chez vous. Elle n’est prêtée que si vous la nommez avec --only.
 answer-who = { $peer } vous demande { $selectors }.
-answer-reason = pourquoi : « { $reason } »
+answer-reason = motif : « { $reason } »
 answer-benefit = ce que vous y gagnez : « { $benefit } »
 asked-of-you = { $peer } vous demande { $count } { $count ->
     [one] information
    *[other] informations
  } : allod asks
-asks-wait = { $count } demandes attendent votre réponse : allod asks
-optional = { $selector } (au choix)
+asks-wait = { $count } demandes d’informations attendent votre réponse : allod asks
+optional = { $selector } (facultatif)
 ask-sent = { $peer } a reçu votre demande ({ $ask }).
 ask-queued = { $peer } n’a pas encore reçu votre demande { $ask }, et la recevra une fois joignable.
 ask-everybody-counted = { $count ->
-    [0] La demande ne partirait à personne.
-    [one] La demande partirait à un client.
-   *[other] La demande partirait à { $count } clients.
+    [0] La demande ne serait envoyée à personne.
+    [one] La demande serait envoyée à un client.
+   *[other] La demande serait envoyée à { $count } clients.
  }
 ask-everybody-done = { $count ->
-    [0] La demande n’est partie à personne.
-    [one] La demande est partie à un client. Qui est hors ligne la recevra plus tard.
-   *[other] La demande est partie à { $count } clients. Qui est hors ligne la recevra plus tard.
+    [0] La demande n’a été envoyée à personne.
+    [one] La demande a été envoyée à un client. S’il est hors ligne, il la recevra plus tard.
+   *[other] La demande a été envoyée à { $count } clients. Ceux qui sont hors ligne la recevront plus tard.
  }
 ask-everybody-lending = { $count ->
     [one] Un client ne la reçoit pas : il vous prête déjà cela, ou la partie qu’il a choisie.
@@ -76,14 +76,14 @@ ask-everybody-confirm = Envoyer la demande ?
 ask-everybody-goes-on = Allod l’envoie à un client après l’autre. Il continue si vous cessez d’attendre, et après un redémarrage.
 ask-withdrawn = Vous avez retiré la demande { $ask }.
 decline-done = Vous avez dit non à la demande { $ask }. Rien n’est prêté.
-ask-alike = { $selector } est vide, mais vous avez « { $value } » dans { $there }. Pour le recopier à l’intention de { $peer } : allod set { $line }
+ask-alike = { $selector } est vide, mais vous avez « { $value } » dans { $there }. Pour le recopier pour { $peer } : allod set { $line }
 ask-alike-copy = { $peer } vous demande { $selector }, et vous n’y avez rien. Dans { $there }, vous avez « { $value } ». Le copier dans { $selector } ?
 would-leave = Voici ce que recevrait { $peer }.
 asks-next = Pour le prêter : allod answer { $ask }. Pour dire non : allod decline { $ask }
 asks-next-part = Pour prêter ce que vous avez : allod answer { $ask } { $lent }. Pour dire non : allod decline { $ask }
 no-value-yet = (à renseigner)
 answer-left-out = { $selector } est encore vide et ne sera pas prêté.
-no-asks = Il n’y a aucune demande.
+no-asks = Il n’y a aucune demande d’informations.
 ask-direction-in = reçue
 ask-direction-out = envoyée
 ask-state-open = en attente
@@ -106,21 +106,21 @@ log-withdrawn = a retiré { $ask }
 
 help-ask = Demande des informations à une entreprise ou à une personne
 help-ask-paths = Ce qui vous est nécessaire, comme contact/me/email ou transaction/*/amount
-help-ask-optional = Une information laissée au choix ; peut être répété
+help-ask-optional = Une information facultative ; peut être répété
 help-ask-benefit = Ce que vous offrez en échange
-help-ask-withdraw = Retire une demande que vous avez envoyée
+help-ask-withdraw = Retire une demande d’informations que vous avez envoyée
 help-ask-everybody = Pour une entreprise : sollicite tous les clients, sauf ceux qui prêtent déjà cela ou ont déjà la demande
 help-ask-everybody-paths = Ce qu’il vous faut, par exemple contact/me/email
-help-ask-everybody-optional = Une information au choix du client ; peut être répété
+help-ask-everybody-optional = Une information facultative pour le client ; peut être répété
 help-ask-everybody-benefit = Ce que le client reçoit en échange
 help-ask-everybody-terms = Les conditions de votre entreprise, par leur nom dans allod terms
 help-ask-everybody-dry-run = Dire seulement combien de clients recevraient la demande
-help-asks = Liste les demandes reçues et envoyées
+help-asks = Liste les demandes d’informations reçues et envoyées
 help-asks-incoming = Seulement les demandes reçues
 help-asks-outgoing = Seulement les demandes envoyées
-help-asks-show = Affiche une demande et ce que vous prêteriez exactement
+help-asks-show = Affiche une demande d’informations et ce que vous prêteriez exactement
 help-answer = Prête ce qui est demandé, ou une partie
 help-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
 help-answer-until = Prêter jusqu’à une autre date que celle demandée
-help-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est au choix, mais rien de sensible.
-help-decline = Dit non à une demande
+help-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est facultatif, mais rien de sensible.
+help-decline = Dit non à une demande d’informations

@@ -1,20 +1,20 @@
 ## Erreurs.
 
-node-backup-under-way = Une autre copie de vos données est en cours.
+node-backup-under-way = Une autre sauvegarde est en cours.
     .try = de nouveau quand elle sera terminée
-node-backup-no-room = La place manque dans { $home }, où la copie est préparée.
+node-backup-no-room = La place manque dans { $home }, où la sauvegarde est préparée.
     .try = libérer de la place, puis recommencer
-node-no-backup = { $path } n’est pas une copie de vos données.
+node-no-backup = { $path } n’est pas une sauvegarde de vos données.
     .try = un fichier écrit par allod backup
 node-backup-newer = { $path } a été écrit par un Allod plus récent (format { $version }).
     .try = un Allod plus récent
 node-backup-damaged = { $path } est incomplet ou a été modifié. Rien n’a été restauré.
-    .try = une autre copie de vos données
+    .try = une autre sauvegarde
 node-backup-wrong-phrase = Ces 24 mots n’ouvrent pas { $path }.
     .try = les 24 mots notés à la création de ces données
 node-backup-unread = { $path } n’a pas pu être lu : { $detail }.
-    .try = une autre copie
-cli-backup-needs-file = La copie s’enregistre dans un fichier, pas sur la sortie standard.
+    .try = une autre copie du fichier
+cli-backup-needs-file = La sauvegarde s’enregistre dans un fichier, pas sur la sortie standard.
     .try = allod backup FICHIER
 cli-backup-no-room = Il n’y a pas assez de place pour { $file }.
     .try = un fichier sur un autre disque
@@ -25,7 +25,7 @@ backup-done = { $file } : { $records } { $records ->
     [one] fiche
    *[other] fiches
  }, { $kib } Kio, en date du { $at }.
-backup-words = Il vous faudra vos 24 mots pour ouvrir cette copie. Sans eux, personne ne le peut.
+backup-words = Il vous faudra vos 24 mots pour ouvrir cette sauvegarde. Sans eux, personne ne le peut.
 restore-done = { $name } est de retour dans { $home } : { $records } { $records ->
     [one] fiche
    *[other] fiches
@@ -35,17 +35,17 @@ restore-done = { $name } est de retour dans { $home } : { $records } { $records 
  }, en date du { $at }.
 restore-removed = Les changements faits depuis sont perdus, et ce que vous aviez retiré depuis est revenu.
 restore-suspended = Vos prêts sont en pause. Quand une entreprise est en ligne, tapez : allod resume ENTREPRISE
-restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur : plus rien ne serait partagé avec aucun des deux. Ce qu’on vous prête revient au bout de trois jours.
-passphrase-changed = Votre phrase de passe est changée.
+restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur : le partage pourrait s’arrêter pour les deux ordinateurs. Ce qu’on vous prête revient en général au bout de trois jours.
+passphrase-changed = Votre phrase de passe a été modifiée.
 passphrase-removed = Vous n’avez plus de phrase de passe. Toute personne ayant accès au dossier d’Allod peut lire vos données.
 
 ## Aide.
 
-help-backup = Enregistre une copie chiffrée de vos données, à ouvrir avec vos 24 mots
+help-backup = Enregistre une sauvegarde chiffrée de vos données, à ouvrir avec vos 24 mots
 help-backup-file = Le fichier à créer, que personne d’autre ne pourra lire
 help-backup-force = Remplacer le fichier s’il existe
-help-backup-more = Allod s’interrompt le temps de la copie, environ une seconde pour 100 000 fiches. Ce que vous retirez ensuite reste dans la copie.
-help-restore = Restaure une copie de vos données dans un nouveau dossier
+help-backup-more = Allod s’interrompt le temps de la sauvegarde, environ une seconde pour 100 000 fiches. Ce que vous retirez ensuite reste dans la sauvegarde.
+help-restore = Restaure une sauvegarde de vos données dans un nouveau dossier
 help-restore-file = Un fichier enregistré par allod backup
 help-restore-phrase-file = Lire vos 24 mots dans ce fichier [par défaut : au clavier ou sur l’entrée standard]
 help-restore-passphrase-file = Lire la nouvelle phrase de passe dans ce fichier

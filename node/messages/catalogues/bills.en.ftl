@@ -1,32 +1,32 @@
 ## Help.
 
-help-documents = Lists your bills and papers, with what is due and what is paid
+help-documents = Lists your bills and documents, showing what’s due and what’s paid
 help-documents-more = Bills come from your mailbox (allod mail add) and from files (allod import). What Allod reads from a plain PDF is a guess, and is marked with ?. A bill never counts as spending: the payment on your statement does.
-help-documents-company = Only those of this company
+help-documents-company = Only those from this company
 help-documents-due = Only the bills that are due
-help-documents-search = Only those in which all these words stand
-help-any-document = The id of a document, or its first letters
+help-documents-search = Only those that contain all these words
+help-any-document = A document’s id, or its first few characters
 help-documents-show = Shows one document with its warnings
-help-documents-save = Writes the original file
+help-documents-save = Saves the original file
 help-documents-save-to = The new file
-help-documents-correct = Corrects what was read; without an option, says that the guesses are right
-help-documents-correct-amount = The total with tax; negative for a credit note
+help-documents-correct = Corrects what was read; with no options, confirms that the guesses are right
+help-documents-correct-amount = The total including tax; negative for a credit note
 help-documents-correct-payable = What is left to pay after a deposit
 help-documents-correct-currency = The currency, such as EUR
 help-documents-correct-date = The date on the document
-help-documents-correct-due = The day by which it must be paid; an empty text removes it
+help-documents-correct-due = The due date; an empty value removes it
 help-documents-correct-company = The company, by its name in allod companies
-help-documents-correct-author = The seller that is printed on it
-help-documents-correct-reference = The number of the bill
+help-documents-correct-author = The seller printed on it
+help-documents-correct-reference = The bill number
 help-documents-correct-iban = The bank account to pay
 help-documents-correct-category = What it is: bill, credit_note or other
 help-documents-correct-direct-debit = Whether the company takes the money by direct debit
 help-documents-paid = Marks a bill as paid
 help-documents-paid-by = The payment, by its record in allod payments --json
-help-documents-paid-undo = It is not paid, and the payment that is shown is not its own
-help-documents-confirm = Confirms the sender and the bank account of a bill that you checked
-help-documents-confirm-undo = Take back what you confirmed about this sender
-help-documents-accept = Adds the documents that came while you lent all your documents
+help-documents-paid-undo = Mark it as unpaid: the payment shown isn’t for this bill
+help-documents-confirm = Confirms the sender and bank account on a bill you’ve checked
+help-documents-confirm-undo = Undo what you confirmed about this sender
+help-documents-accept = Adds documents that arrived while you were lending all your documents
 
 ## Labels.
 
@@ -34,9 +34,9 @@ documents-label-id = Id
 documents-label-what = Document
 documents-label-category = Type
 documents-label-company = Company
-documents-label-author = Printed seller
+documents-label-author = Seller shown
 documents-label-sender = Sent from
-documents-label-received = Came on
+documents-label-received = Received
 documents-label-amount = Amount
 documents-label-payable = Left to pay
 documents-label-currency = Currency
@@ -46,12 +46,12 @@ documents-label-reference = Number
 documents-label-iban = Bank account
 documents-label-direct_debit = Direct debit
 documents-label-warning = Warning
-documents-label-state = State
+documents-label-state = Status
 documents-label-paid = Paid
 documents-label-payment = Payment
 documents-category-bill = Bill
 documents-category-credit_note = Credit note
-documents-category-other = Other paper
+documents-category-other = Other document
 documents-direct_debit-false = No
 documents-direct_debit-true = Yes
 documents-no-seller = an unknown seller
@@ -60,107 +60,107 @@ documents-from = { $category ->
         [credit_note] Credit note from { $name }
        *[other] Bill from { $name }
     }
-page-kind-waiting_document = Documents that wait
-page-label-document-received_at = Came on
+page-kind-waiting_document = Waiting documents
+page-label-document-received_at = Received
 
 ## Where a bill stands.
 
 documents-due = Due on { $due }.
-documents-was-due = It was due on { $due }, and Allod can't tell that it was paid.
+documents-was-due = It was due on { $due }, and Allod can't tell whether it was paid.
 documents-debited = { $guesses ->
-        [0] It says that it will be taken by direct debit, due on { $due }.
-       *[other] It seems that it will be taken by direct debit, due on { $due }.
+        [0] The bill says it will be taken by direct debit, due on { $due }.
+       *[other] It looks like it will be taken by direct debit, due on { $due }.
     }
 documents-open-debited = { $guesses ->
-        [0] It says that it will be taken by direct debit.
-       *[other] It seems that it will be taken by direct debit.
+        [0] The bill says it will be taken by direct debit.
+       *[other] It looks like it will be taken by direct debit.
     }
 documents-was-debited = { $guesses ->
-        [0] It says that it was to be taken by direct debit.
-       *[other] It seems that it was to be taken by direct debit.
+        [0] The bill says it was due to be taken by direct debit.
+       *[other] It looks like it was due to be taken by direct debit.
     }
-documents-not-due-unconfirmed = It is not shown as due, because its sender is not confirmed. Confirm the bill, or enter its due day yourself.
-documents-not-due-no-amount = It is not shown as due, because it has no amount.
-documents-not-due-old = It is no longer shown as due, because its due day is more than 60 days ago.
-documents-open = Allod can't tell whether it is paid.
+documents-not-due-unconfirmed = It isn’t shown as due because its sender isn’t confirmed. Confirm the bill, or enter its due date yourself.
+documents-not-due-no-amount = It isn’t shown as due because it has no amount.
+documents-not-due-old = It’s no longer shown as due because its due date was more than 60 days ago.
+documents-open = Allod can't tell whether it's been paid.
 documents-left = Left to pay: { $payable }.
 documents-paid-on = Paid on { $paid }.
 documents-paid-marked = You marked it as paid.
-documents-paid-itself = It says that it is paid. Left to pay: { $payable }.
+documents-paid-itself = The bill says it’s been paid. Left to pay: { $payable }.
 documents-maybe-paid = { $payees ->
-        [0] A payment of the same amount on { $paid } may have settled it.
-       *[other] A payment of the same amount to { $payee } on { $paid } may have settled it.
+        [0] A payment for the same amount on { $paid } may have settled it.
+       *[other] A payment for the same amount to { $payee } on { $paid } may have settled it.
     }
 documents-noted-paid = The bill from { $name } is marked as paid.
-documents-noted-unpaid = Noted: the bill from { $name } was not paid that way.
-documents-mark-paid = I paid it
-documents-mark-unpaid = It is not paid
-documents-is-payment = That is its payment
-documents-is-not-payment = That is another payment
+documents-noted-unpaid = Noted: the bill from { $name } wasn’t paid that way.
+documents-mark-paid = Mark as paid
+documents-mark-unpaid = Mark as unpaid
+documents-is-payment = That’s the payment
+documents-is-not-payment = That’s a different payment
 documents-see-payment = See the payment
 
 ## Warnings.
 
-documents-warning-unconfirmed = Your mail provider did not confirm who sent this.
-documents-warning-never-paid = Allod knows of no payment to { $sender }, and you never confirmed it.
-documents-warning-unknown-sender = You have paid { $name }, but never confirmed that { $sender } belongs to it.
-documents-warning-account = The bank account is not the one that Allod knows for { $name }.
-documents-warning-no-account = Allod can read no bank account on this bill, although { $name } named one on another.
-documents-warning-unknown-account = Anybody can write { $name } on a file, and you never paid or confirmed the bank account on this one.
-documents-warning-new-account = You never paid or confirmed the bank account on this bill. A mail from { $sender } does not prove that the account belongs to { $name }.
-documents-warning-look-alike = The name resembles that of a company that you pay, or whose bills come from another address. Nothing shows that { $sender } belongs to it.
+documents-warning-unconfirmed = Your email provider didn’t confirm who sent this.
+documents-warning-never-paid = Allod has no record of a payment to { $sender }, and you’ve never confirmed this sender.
+documents-warning-unknown-sender = You’ve paid { $name }, but never confirmed that { $sender } belongs to it.
+documents-warning-account = The bank account is different from the one Allod has for { $name }.
+documents-warning-no-account = Allod can’t read a bank account on this bill, although { $name } gave one on another bill.
+documents-warning-unknown-account = Anyone can put { $name } on a file, and you’ve never paid or confirmed the bank account on this one.
+documents-warning-new-account = You’ve never paid or confirmed the bank account on this bill. An email from { $sender } doesn’t prove that the account belongs to { $name }.
+documents-warning-look-alike = The name is similar to that of a company you pay, or one whose bills come from a different address. There’s nothing to show that { $sender } belongs to it.
 documents-short-no-account = bank account missing
 documents-short-unknown-account = unknown bank account
-documents-short-look-alike = resembles another company
-documents-warning-advice = Before you pay, ask the company in a way that you already know. Use no phone number and no link from this bill.
+documents-short-look-alike = looks like another company
+documents-warning-advice = Before you pay, check with the company using contact details you already have. Do not use any phone number or link on this bill.
 documents-short-unconfirmed = sender not confirmed
 documents-short-never-paid = new payee
 documents-short-unknown-sender = unknown sender
-documents-short-account = other bank account
+documents-short-account = different bank account
 documents-short-paid = yes
-documents-confirm-open = I checked this bill
+documents-confirm-open = I’ve checked this bill
 documents-confirm-sender = { $accounts ->
-        [0] You confirm that { $sender } belongs to a company that you deal with. Its bills then get no warning, unless they name a new bank account.
-       *[other] You confirm that { $sender } belongs to a company that you deal with, and that { $account } is its bank account. Its bills then get no warning, unless they name another account.
+        [0] You confirm that { $sender } belongs to a company you deal with. Its bills will no longer show a warning, unless they give a new bank account.
+       *[other] You confirm that { $sender } belongs to a company you deal with, and that { $account } is its bank account. Its bills will no longer show a warning, unless they give a different account.
     }
 documents-confirm-bill = { $accounts ->
         [0] You confirm that this bill comes from { $name }.
        *[other] You confirm that this bill comes from { $name }, and that { $account } is its bank account.
     }
 documents-confirm-do = Confirm
-documents-confirm-ask = Did you check this?
-documents-confirm-undo = Take back what I confirmed
+documents-confirm-ask = Have you checked this?
+documents-confirm-undo = Undo my confirmation
 documents-confirmed = You confirmed this bill from { $sender }.
-documents-unconfirmed = You no longer vouch for { $sender }.
+documents-unconfirmed = You’ve undone your confirmation of { $sender }.
 
 ## Documents that wait.
 
-documents-waiting-why = What comes by mail while you lend all your documents reaches nobody until you add it.
+documents-waiting-why = While you’re lending all your documents, anything that arrives by email isn’t passed to anyone until you add it.
 documents-waiting-who = { $count ->
-        [one] Then { $peers } gets what you lend it of each.
-       *[other] Then { $peers } get what you lend them of each.
+        [one] { $peers } will then get the details you lend it from each document.
+       *[other] { $peers } will then get the details you lend them from each document.
     }
 documents-accept = Add these to my documents
-documents-accept-not = Let them wait
-documents-accept-ask = Add these to your documents, so that whoever borrows all your documents gets them too?
+documents-accept-not = Not now
+documents-accept-ask = Add these to your documents, so that anyone you lend all your documents to gets them too?
 documents-accepted = { $count ->
-        [0] No document waits.
+        [0] No documents are waiting.
         [one] One document was added.
        *[other] { $count } documents were added.
     }
 
 ## The command.
 
-documents-none = You have no documents yet. Connect a mailbox with allod mail add, or bring in a PDF with allod import.
-documents-none-found = No document fits.
-documents-none-due = Allod knows of no bill that is due.
+documents-none = You have no documents yet. Connect a mailbox with allod mail add, or import a PDF with allod import.
+documents-none-found = No documents match.
+documents-none-due = Allod doesn’t know of any bills due.
 documents-guess-sign = ? marks a guess. To correct one: allod documents correct ID --amount 12.50
-documents-warning-next = Check a bill with a warning before you pay it: allod documents show { $id }
-documents-waiting-next = Some came while you lent all your documents, and reach nobody until you add them: allod documents accept
+documents-warning-next = If a bill has a warning, check it before you pay it: allod documents show { $id }
+documents-waiting-next = Some arrived while you were lending all your documents. No one gets them until you add them: allod documents accept
 documents-next = To see one: allod documents show { $id }
-documents-confirm-next = Once you have checked it: allod documents confirm { $id }
+documents-confirm-next = Once you’ve checked it: allod documents confirm { $id }
 documents-correct-next = To correct a guess: allod documents correct { $id } --amount 12.50
-documents-bad-amount = Write the amount like 34.95.
+documents-bad-amount = Enter an amount like 34.95.
 documents-saved = The original is in { $file }.
 documents-no-file = { $path } has no original file.
     .try = allod get { $path }
@@ -170,34 +170,34 @@ documents-no-file = { $path } has no original file.
 documents-place = Bills
 documents-title = { $count ->
         [0] No bills yet
-        [one] One bill or paper
-       *[other] { $count } bills and papers
+        [one] One bill or document
+       *[other] { $count } bills and documents
     }
 documents-title-due = { $count ->
-        [0] Allod knows of no bill that is due
+        [0] Allod doesn’t know of any bills due
         [one] One bill is due
        *[other] { $count } bills are due
     }
 documents-title-found = { $count ->
-        [0] No document with “{ $words }”
+        [0] No documents with “{ $words }”
         [one] One document with “{ $words }”
        *[other] { $count } documents with “{ $words }”
     }
-documents-empty = Connect your mailbox, and the bills that companies send you come here by themselves.
+documents-empty = Connect your mailbox, and the bills companies send you will appear here automatically.
 documents-connect = Connect a mailbox
-documents-search = Search your bills and papers
-documents-search-example = A company, a number, any word
-documents-see = See your bills and papers
-documents-see-all = All bills and papers
-documents-of-company = Bills and papers
+documents-search = Search your bills and documents
+documents-search-example = A company, a number or any word
+documents-see = See your bills and documents
+documents-see-all = All bills and documents
+documents-of-company = Bills and documents
 documents-all-of-company = See all { $count }
 documents-download = Download the original
-documents-record = All its values and who has them
-documents-look = Look at it
-documents-correct = Correct what was read
-documents-correct-guessed = Allod guessed these values from the text. Compare them with the original, and change what is wrong.
-documents-correct-do = These values are right
-documents-corrected = Your values are saved.
+documents-record = All its details and who has them
+documents-look = View
+documents-correct = Correct the details
+documents-correct-guessed = Allod guessed these details from the text. Check them against the original and change anything that’s wrong.
+documents-correct-do = These details are correct
+documents-corrected = The details have been saved.
 
 ## Today.
 
@@ -212,14 +212,14 @@ documents-news-more-due = { $count ->
        *[other] { $count } more bills are due
     }
 documents-news-more-new = { $count ->
-        [one] One more bill came
-       *[other] { $count } more bills came
+        [one] One more bill arrived
+       *[other] { $count } more bills arrived
     }
-documents-news-see = The list shows each amount, and any warning.
+documents-news-see = The list shows each amount and any warnings.
 documents-news-waiting = { $count ->
-        [one] One document waits for your yes
-       *[other] { $count } documents wait for your yes
+        [one] One document is waiting for your approval
+       *[other] { $count } documents are waiting for your approval
     }
-documents-notice-new = A new bill came.
+documents-notice-new = A new bill has arrived.
 documents-notice-due = A bill is due.
-documents-notice-line = Allod shows its amount and its day.
+documents-notice-line = Open Allod to see the amount and date.

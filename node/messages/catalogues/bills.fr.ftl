@@ -1,27 +1,27 @@
 ## Help.
 
-help-documents = Liste vos factures et papiers, avec ce qui est dû et ce qui est payé
+help-documents = Liste vos factures et documents, avec ce qui est dû et ce qui est payé
 help-documents-more = Les factures viennent de votre boîte mail (allod mail add) et de fichiers (allod import). Ce qu’Allod lit dans un simple PDF est deviné, et marqué d’un point d’interrogation. Une facture ne compte jamais comme dépense : c’est le paiement de votre relevé qui compte.
 help-documents-company = Seulement ceux de cette entreprise
 help-documents-due = Seulement les factures à payer
 help-documents-search = Seulement ceux qui contiennent tous ces mots
 help-any-document = L’identifiant d’un document, ou ses premières lettres
 help-documents-show = Montre un document et ses avertissements
-help-documents-save = Écrit le fichier d’origine
+help-documents-save = Enregistre le fichier d’origine
 help-documents-save-to = Le nouveau fichier
-help-documents-correct = Corrige ce qui a été lu ; sans option, dit que ce qui est deviné est juste
+help-documents-correct = Corrige ce qui a été lu ; sans option, confirme les valeurs devinées
 help-documents-correct-amount = Le total TTC ; négatif pour un avoir
 help-documents-correct-payable = Ce qui reste à payer après un acompte
 help-documents-correct-currency = La devise, comme EUR
 help-documents-correct-date = La date du document
-help-documents-correct-due = Le dernier jour pour payer ; un texte vide le retire
+help-documents-correct-due = La date d’échéance ; une valeur vide la retire
 help-documents-correct-company = L’entreprise, par son nom dans allod companies
 help-documents-correct-author = Le vendeur qui y est indiqué
 help-documents-correct-reference = Le numéro de la facture
 help-documents-correct-iban = Le compte à créditer
 help-documents-correct-category = Ce que c’est : bill, credit_note ou other
 help-documents-correct-direct-debit = Si l’entreprise prélève le montant
-help-documents-paid = Note qu’une facture est payée
+help-documents-paid = Marque une facture comme payée
 help-documents-paid-by = Le paiement, par sa fiche dans allod payments --json
 help-documents-paid-undo = Elle n’est pas payée, et le paiement affiché n’est pas le sien
 help-documents-confirm = Confirme l’expéditeur et le compte bancaire d’une facture que vous avez vérifiée
@@ -51,7 +51,7 @@ documents-label-paid = Payé
 documents-label-payment = Paiement
 documents-category-bill = Facture
 documents-category-credit_note = Avoir
-documents-category-other = Autre papier
+documents-category-other = Autre document
 documents-direct_debit-false = Non
 documents-direct_debit-true = Oui
 documents-no-seller = Vendeur inconnu
@@ -85,16 +85,16 @@ documents-not-due-old = Elle n’est plus affichée comme à payer, car son éch
 documents-open = Allod ne sait pas si elle est payée.
 documents-left = Reste à payer : { $payable }.
 documents-paid-on = Payée le { $paid }.
-documents-paid-marked = Vous l’avez notée comme payée.
+documents-paid-marked = Vous l’avez marquée comme payée.
 documents-paid-itself = Elle porte la mention « payée ». Reste à payer : { $payable }.
 documents-maybe-paid = { $payees ->
         [0] Un paiement du même montant, le { $paid }, l’a peut-être réglée.
        *[other] Un paiement du même montant à { $payee }, le { $paid }, l’a peut-être réglée.
     }
-documents-noted-paid = { $name } : la facture est notée comme payée.
+documents-noted-paid = { $name } : la facture est marquée comme payée.
 documents-noted-unpaid = { $name } : c’est noté, la facture n’a pas été payée ainsi.
-documents-mark-paid = Je l’ai payée
-documents-mark-unpaid = Elle n’est pas payée
+documents-mark-paid = Marquer comme payée
+documents-mark-unpaid = Marquer comme non payée
 documents-is-payment = C’est bien son paiement
 documents-is-not-payment = C’est un autre paiement
 documents-see-payment = Voir le paiement
@@ -112,7 +112,7 @@ documents-warning-look-alike = Le nom ressemble à celui d’une entreprise que 
 documents-short-no-account = compte bancaire absent
 documents-short-unknown-account = compte bancaire inconnu
 documents-short-look-alike = ressemble à une autre entreprise
-documents-warning-advice = Avant de payer, demandez à l’entreprise par un moyen que vous connaissez déjà. N’utilisez ni numéro ni lien de cette facture.
+documents-warning-advice = Avant de payer, vérifiez auprès de l’entreprise par un moyen que vous connaissez déjà. N’utilisez aucun numéro de téléphone ni lien figurant sur cette facture.
 documents-short-unconfirmed = expéditeur non confirmé
 documents-short-never-paid = bénéficiaire inconnu
 documents-short-unknown-sender = expéditeur inconnu
@@ -135,28 +135,28 @@ documents-unconfirmed = Votre confirmation pour { $sender } est annulée.
 
 ## Documents that wait.
 
-documents-waiting-why = Ce qui arrive par mail pendant que vous prêtez tous vos documents ne va à personne tant que vous ne l’ajoutez pas.
+documents-waiting-why = Ce qui arrive par e-mail pendant que vous prêtez tous vos documents n’est transmis à personne tant que vous ne l’ajoutez pas.
 documents-waiting-who = { $count ->
         [one] { $peers } en recevra alors ce que vous lui prêtez.
        *[other] { $peers } en recevront alors ce que vous leur prêtez.
     }
 documents-accept = Les ajouter à mes documents
-documents-accept-not = Les laisser en attente
+documents-accept-not = Pas maintenant
 documents-accept-ask = Les ajouter à vos documents, pour que ceux à qui vous prêtez tous vos documents les reçoivent aussi ?
 documents-accepted = { $count ->
-        [0] Aucun document n’attend.
+        [0] Aucun document n’est en attente.
         [one] Un document a été ajouté.
        *[other] { $count } documents ont été ajoutés.
     }
 
 ## The command.
 
-documents-none = Vous n’avez pas encore de document. Reliez une boîte mail avec allod mail add, ou ajoutez un PDF avec allod import.
+documents-none = Vous n’avez pas encore de document. Reliez une boîte mail avec allod mail add, ou importez un PDF avec allod import.
 documents-none-found = Aucun document ne correspond.
 documents-none-due = Allod ne connaît aucune facture à payer.
 documents-guess-sign = Un point d’interrogation marque ce qui est deviné. Pour corriger : allod documents correct ID --amount 12,50
 documents-warning-next = Vérifiez une facture signalée avant de la payer : allod documents show { $id }
-documents-waiting-next = Certains sont arrivés pendant que vous prêtiez tous vos documents, et ne vont à personne avant votre accord : allod documents accept
+documents-waiting-next = Certains sont arrivés pendant que vous prêtiez tous vos documents, et ne sont transmis à personne avant votre accord : allod documents accept
 documents-next = Pour en voir un : allod documents show { $id }
 documents-confirm-next = Une fois vérifiée : allod documents confirm { $id }
 documents-correct-next = Pour corriger ce qui est deviné : allod documents correct { $id } --amount 12,50
@@ -170,8 +170,8 @@ documents-no-file = { $path } n’a pas de fichier d’origine.
 documents-place = Factures
 documents-title = { $count ->
         [0] Pas encore de facture
-        [one] Une facture ou un papier
-       *[other] { $count } factures et papiers
+        [one] Une facture ou un document
+       *[other] { $count } factures et documents
     }
 documents-title-due = { $count ->
         [0] Allod ne connaît aucune facture à payer
@@ -183,21 +183,21 @@ documents-title-found = { $count ->
         [one] Un document avec « { $words } »
        *[other] { $count } documents avec « { $words } »
     }
-documents-empty = Reliez votre boîte mail, et les factures que les entreprises vous envoient arrivent ici toutes seules.
+documents-empty = Reliez votre boîte mail, et les factures que les entreprises vous envoient arriveront ici automatiquement.
 documents-connect = Relier une boîte mail
-documents-search = Chercher dans vos factures et papiers
+documents-search = Chercher dans vos factures et documents
 documents-search-example = Une entreprise, un numéro, un mot
-documents-see = Voir vos factures et papiers
-documents-see-all = Toutes les factures et tous les papiers
-documents-of-company = Factures et papiers
+documents-see = Voir vos factures et documents
+documents-see-all = Toutes les factures et tous les documents
+documents-of-company = Factures et documents
 documents-all-of-company = Voir les { $count }
 documents-download = Télécharger l’original
-documents-record = Toutes ses valeurs, et qui les a
+documents-record = Toutes ses informations, et qui les a
 documents-look = Voir le document
-documents-correct = Corriger ce qui a été lu
-documents-correct-guessed = Allod a deviné ces valeurs d’après le texte. Comparez-les à l’original, et changez ce qui est faux.
-documents-correct-do = Ces valeurs sont justes
-documents-corrected = Vos valeurs sont enregistrées.
+documents-correct = Corriger les informations
+documents-correct-guessed = Allod a deviné ces informations d’après le texte. Comparez-les à l’original, et changez ce qui est faux.
+documents-correct-do = Ces informations sont exactes
+documents-corrected = Les informations sont enregistrées.
 
 ## Today.
 
@@ -222,4 +222,4 @@ documents-news-waiting = { $count ->
     }
 documents-notice-new = Une nouvelle facture est arrivée.
 documents-notice-due = Une facture est à payer.
-documents-notice-line = Allod en montre le montant et la date.
+documents-notice-line = Ouvrez Allod pour voir le montant et la date.

@@ -1,38 +1,38 @@
 ## Ce que le moteur refuse pour les souhaits et les offres
 
-trade-only-people = Seule une personne a des souhaits et suit des offres. Cet Allod appartient à une entreprise.
+trade-only-people = Seul un particulier peut faire des demandes de devis et suivre des offres. Cet Allod appartient à une entreprise.
     .try = allod intents
 trade-not-a-seller = { $peer } n’est pas une entreprise et ne fait donc pas d’offres.
     .try = allod peers
-trade-no-text = Décrivez votre souhait en quelques mots, pour le retrouver. Ils restent sur cet ordinateur.
+trade-no-text = Décrivez votre demande de devis en quelques mots, pour la retrouver. Ils restent sur cet ordinateur.
     .try = allod intent add "Électricité moins chère" --category energy --area FR
-trade-no-area = Ce souhait n’indique aucune zone, et les entreprises en ont besoin.
-    .try = ajoutez-le de nouveau avec --area FR, ou avec un département comme --area FR-69
-trade-bad-end = Un souhait prend fin dans les 30 jours à venir.
+trade-no-area = Cette demande de devis n’indique aucune zone, et les entreprises en ont besoin.
+    .try = ajoutez-la de nouveau avec --area FR, ou avec un département comme --area FR-69
+trade-bad-end = Une demande de devis doit prendre fin dans les 30 jours à venir.
     .try = --until 14d
-trade-too-many-wishes = Vous avez déjà { $most } souhaits en cours : c’est le maximum.
+trade-too-many-wishes = Vous avez déjà { $most } demandes de devis en cours : c’est le maximum.
     .try = allod intent list
-trade-bad-tells = Un souhait donne { $most } réponses au plus, et jamais vos revenus.
+trade-bad-tells = Une demande de devis contient { $most } réponses au plus, et jamais vos revenus.
     .try = allod answers
-trade-wish-is-out = { $id } y est déjà parti, avec d’autres réponses ou une autre phrase. Cela ne peut plus être modifié.
-    .try = allod intent close { $id }, puis ajoutez un nouveau souhait
+trade-wish-is-out = La demande de devis { $id } y a déjà été envoyée, avec d’autres réponses ou un autre message. Cela ne peut plus être modifié.
+    .try = allod intent close { $id }, puis ajoutez une nouvelle demande de devis
 trade-no-market = Aucun de vos marchés ne peut servir à cela.
     .try = allod markets
 trade-choice-waits = Vous avez choisi une offre pour { $id } et attendez l’entreprise.
     .try = pour annuler, allod offer cancel { $id }
 trade-no-offer = Il n’y a pas d’offre { $id } ici. Elle a peut-être été retirée.
-    .try = pour voir les offres du moment : allod offer list SOUHAIT
+    .try = pour voir les offres du moment : allod offer list DEMANDE
 trade-bad-offer = Cette offre est inutilisable : elle est trop longue, dure plus d’un an, ou n’a pas de nom ou de clé valable.
     .try = raccourcissez ses caractéristiques, et vérifiez son nom et sa durée de validité
 trade-offer-no-area = Une offre ouverte à tous doit dire où elle est proposée.
     .try = ajoutez "areas": ["FR"] à son fichier
 trade-too-many-offers = Vous avez déjà { $most } offres de ce type : c’est le maximum.
     .try = allod offers
-trade-too-many-typed = Vous avez saisi { $most } offres pour ce souhait : c’est le maximum.
-    .try = retirez-en une, ou ajoutez un autre souhait
+trade-too-many-typed = Vous avez saisi { $most } offres pour cette demande de devis : c’est le maximum.
+    .try = retirez-en une, ou ajoutez une autre demande de devis
 trade-too-many-blocked = Vous avez bloqué { $most } adresses web : c’est le maximum.
     .try = débloquez-en une d’abord
-trade-too-many-quotes = Vous avez fait { $most } offres pour ce souhait : c’est le maximum.
+trade-too-many-quotes = Vous avez fait { $most } offres pour cette demande de devis : c’est le maximum.
     .try = allod offers
 trade-offer-typed = Vous avez saisi cette offre vous-même : Allod ne peut pas la choisir pour vous. Rien n’a été prêté.
     .try = contactez { $from } directement
@@ -50,11 +50,11 @@ trade-offer-does-not-ask = Cette offre ne demande pas { $path }.
 ## Dans le journal
 
 log-wished = a demandé une offre
-log-wish-ended = a mis fin à un souhait
+log-wish-ended = a clos une demande de devis
 log-followed = a demandé à voir les offres
 log-unfollowed = ne veut plus voir les offres
 log-offered = a proposé « { $name } »
-log-quoted = a répondu à un souhait avec « { $name } »
+log-quoted = a répondu à une demande de devis par « { $name } »
 log-offer-withdrawn = a retiré une offre
 log-chosen = a choisi une offre
 log-choice-ended = a renoncé à une offre
@@ -62,14 +62,14 @@ log-paired-by-offer = mise en relation par une offre choisie ; se nomme { $name 
 
 ## Pour qui suit les événements
 
-event-intent = un souhait est arrivé ({ $id })
-event-intent-ended = { $peer } a mis fin à un souhait ({ $id })
-event-intent-changed = votre souhait est arrivé à son terme ({ $id })
+event-intent = une demande de devis est arrivée ({ $id })
+event-intent-ended = { $peer } a clos une demande de devis ({ $id })
+event-intent-changed = votre demande de devis a expiré ({ $id })
 event-offer = { $peer } vous a envoyé une offre
-event-offer-quoted = une offre est arrivée pour votre souhait ({ $id })
+event-offer-quoted = une offre est arrivée pour votre demande de devis ({ $id })
 event-offer-withdrawn = { $peer } a retiré une offre
 event-offer-chosen = { $peer } a choisi votre offre ({ $id })
 event-offer-unchosen = { $peer } a renoncé à votre offre ({ $id })
 event-choice-due = votre choix est prêt à partir vers l’entreprise ({ $id })
-event-choice-lent = votre choix de { $peer } a abouti ({ $id })
+event-choice-lent = votre choix d’offre chez { $peer } a abouti ({ $id })
 event-choice-failed = votre choix n’a pas abouti, et rien n’a été prêté ({ $id })

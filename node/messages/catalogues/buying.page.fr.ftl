@@ -3,33 +3,33 @@
 page-place-buy = Acheter
 wishes-page-title = { $count ->
         [0] Dites ce que vous voulez, et comparez les offres chez vous
-        [one] Vous cherchez une chose
-       *[other] Vous cherchez { $count } choses
+        [one] Vous avez une demande de devis
+       *[other] Vous avez { $count } demandes de devis
     }
-wishes-page-lead = Les prix viennent à vous, et vos propres données les jugent sur cet ordinateur. Vous décidez qui entend parler d’un souhait.
-wishes-page-new = Dire ce que vous voulez
-wishes-page-private = Allod n’a envoyé ce souhait à personne.
+wishes-page-lead = Les offres viennent à vous et sont comparées sur cet ordinateur, d’après vos propres données. Vous décidez qui voit chaque demande de devis.
+wishes-page-new = Nouvelle demande de devis
+wishes-page-private = Allod n’a envoyé cette demande de devis à personne.
 wishes-page-asked = Vous avez demandé une offre à { $peers }.
-wishes-page-public = Tout le monde peut lire ce souhait sur { $markets }.
+wishes-page-public = Tout le monde peut lire cette demande de devis sur { $markets }.
 wishes-page-back = Retour aux offres
-wishes-page-close = Clore ce souhait
-wishes-page-close-title = Clore ce souhait ?
-wishes-page-close-what = Il ne recevra plus d’offre, et vous ne pourrez plus en choisir.
-wishes-page-close-told = Ceux qui ont reçu le souhait apprennent qu’il a pris fin, sans savoir pourquoi.
+wishes-page-close = Clore la demande de devis
+wishes-page-close-title = Clore cette demande de devis ?
+wishes-page-close-what = Elle ne recevra plus d’offre, et vous ne pourrez plus en choisir.
+wishes-page-close-told = Ceux qui ont reçu la demande de devis apprennent qu’elle a pris fin, sans savoir pourquoi.
 wishes-page-close-choice = Le choix encore en attente est annulé, et rien n’est prêté.
 
 ## Un nouveau souhait.
 
 wishes-page-compare-offers = Comparer les offres
 wishes-page-new-title = Que voulez-vous acheter ?
-wishes-page-new-lead = Le souhait reste sur cet ordinateur tant que vous ne l’envoyez nulle part.
-wishes-page-new-markets = Si vous utilisez un marché, Allod y lit les offres de cette catégorie et de ce pays. Le marché le voit, ainsi que votre adresse internet.
+wishes-page-new-lead = La demande de devis reste sur cet ordinateur tant que vous ne l’envoyez nulle part.
+wishes-page-new-markets = Si vous utilisez un marché, Allod y lit les offres de cette catégorie et de ce pays. Le marché le voit, ainsi que votre adresse IP.
 wishes-page-guessed = Ce qui est déjà rempli est deviné d’après vos paiements. Corrigez ce qui est faux.
-wishes-page-exists = Vous avez déjà un souhait de cette catégorie. Vous pouvez en faire un autre dans Acheter.
+wishes-page-exists = Vous avez déjà une demande de devis dans cette catégorie. Vous pouvez en créer une autre dans Acheter.
 wishes-page-less-than = Payer moins que chez { $from }
 wishes-page-text = Avec vos mots
 wishes-page-text-hint = Personne d’autre ne le voit.
-wishes-page-text-wrong = Écrivez quelques mots, pour retrouver ce souhait.
+wishes-page-text-wrong = Écrivez quelques mots, pour retrouver cette demande de devis.
 wishes-page-category = Catégorie
 wishes-page-category-none = À choisir
 wishes-page-category-wrong = Choisissez une catégorie.
@@ -38,19 +38,19 @@ wishes-page-area-hint = Deux lettres, comme FR. Pour vous en tenir à votre dép
 wishes-page-area-wrong = Écrivez le pays en deux lettres, comme FR, ou une zone comme FR-69.
 wishes-page-paid-now = L’entreprise que vous payez aujourd’hui
 wishes-page-paid-now-hint = S’il y en a une. Elle n’en saura rien.
-wishes-page-more = Prix maximal, dernier jour et conditions
+wishes-page-more = Prix maximal, date de fin et conditions
 wishes-page-max = Le maximum que vous voulez payer la première année
 wishes-page-max-hint = Personne d’autre ne le voit.
 wishes-page-currency = Devise
 wishes-page-currency-wrong = Écrivez la devise en trois lettres, comme EUR.
 wishes-page-amount-wrong = Écrivez un montant comme 12,50, avec deux décimales au plus.
-wishes-page-until = Dernier jour
-wishes-page-until-hint = Un souhait dure 30 jours, sauf si vous indiquez un jour plus proche.
-wishes-page-until-wrong = Choisissez un jour parmi les 30 prochains.
+wishes-page-until = Date de fin
+wishes-page-until-hint = Une demande de devis dure 30 jours, sauf si vous indiquez une date plus proche.
+wishes-page-until-wrong = Choisissez une date dans les 30 prochains jours.
 wishes-page-terms = Vos conditions
 wishes-page-terms-usual = Vos conditions habituelles
-wishes-page-keep = Garder ce souhait
-wishes-page-kept = Votre souhait est gardé.
+wishes-page-keep = Enregistrer la demande
+wishes-page-kept = Votre demande de devis est enregistrée.
 
 ## Saisir une offre.
 
@@ -96,8 +96,8 @@ wishes-page-count = { $count ->
 wishes-page-saves = { $peer } vous ferait économiser { $saves } la première année
 wishes-page-saves-about = { $peer } vous ferait économiser environ { $saves } la première année
 wishes-page-chosen = Vous avez choisi { $peer }
-wishes-page-waiting = Votre choix attend { $peer }
-wishes-page-cancel = Annuler ce choix et garder le souhait
+wishes-page-waiting = En attente : { $peer }
+wishes-page-cancel = Annuler ce choix et garder la demande de devis
 wishes-page-your-choice = Votre choix
 wishes-page-see-lent = Voir vos données chez { $peer }, ou les reprendre
 wishes-page-outside = Le contrat et le paiement se font en dehors d’Allod. Choisir ici ne conclut aucun achat, et ne résilie aucun de vos contrats.
@@ -107,13 +107,13 @@ wishes-page-first-year = TTC, la première année
 wishes-page-no-price = Pas encore de prix
 wishes-page-needs-readings = Allod a besoin de vos relevés d’électricité.
 wishes-page-needs-hours = Allod a besoin des heures creuses de votre compteur.
-wishes-page-readings-how = Un prix au kWh demande vos propres relevés d’électricité. Téléchargez-les chez votre gestionnaire de réseau ou votre fournisseur, à la demi-heure si possible, puis ajoutez le fichier.
+wishes-page-readings-how = Un prix au kWh demande vos propres relevés d’électricité. Téléchargez-les chez votre gestionnaire de réseau ou votre fournisseur, à la demi-heure si possible, puis importez le fichier.
 wishes-page-not-eligible = Vous ne pouvez pas la choisir : un de ses critères n’est pas rempli.
 wishes-page-against-terms = Elle n’accepte pas vos conditions : vous ne pouvez pas la choisir telle quelle.
 wishes-page-row-price = Détail du prix
 wishes-page-row-other = Autres indications
 wishes-page-row-criteria = Ses critères
-wishes-page-row-learns = Reçoit, si vous la choisissez
+wishes-page-row-learns = Ce que vous prêteriez
 wishes-page-row-terms = Vos conditions
 wishes-page-row-origin = Provenance
 wishes-page-unstated = non précisé
@@ -141,14 +141,14 @@ wishes-page-usage = Les prix au kWh viennent de vos propres relevés, qui resten
         [one] un jour
        *[other] { $days } jours
     }, entre { $from } et { $to }. Votre consommation à venir peut être différente.
-wishes-page-reads = Quand vous ouvrez ce souhait, Allod lit les offres sur { $markets }. Un marché voit votre adresse internet, la catégorie et le pays.
+wishes-page-reads = Quand vous ouvrez cette demande de devis, Allod lit les offres sur { $markets }. Un marché voit votre adresse IP, la catégorie et le pays.
 wishes-page-chart = Ce que cela aurait coûté, mois par mois
 wishes-page-chart-which = Offre du graphique
 wishes-page-chart-sides = Pour chaque mois, <b>{ $left }</b> est à gauche et <b>{ $right }</b> à droite.
 wishes-page-chart-note = Ce qui se paie une seule fois n’y figure pas.
 wishes-page-chart-partial = Certains mois n’ont de relevés que pour une partie de leurs jours.
 wishes-page-part-of = { $month } (en partie)
-wishes-page-ways = Avoir plus à comparer
+wishes-page-ways = Obtenir d’autres offres
 wishes-page-way-current = Saisir ce que vous payez aujourd’hui
 wishes-page-way-current-how = Chaque offre dit alors ce qu’elle fait économiser.
 wishes-page-way-type = Saisir une offre
@@ -158,36 +158,36 @@ wishes-page-way-ask-how = En votre nom : par Allod si elle vous est reliée, sin
 wishes-page-way-follow = Voir les offres permanentes de vos entreprises
 wishes-page-way-follow-how = L’entreprise apprend que cette catégorie vous intéresse, jusqu’à ce que vous cessiez de la suivre.
 wishes-page-way-publish = Demander à des entreprises que vous ne connaissez pas
-wishes-page-way-publish-how = Le souhait part sur un marché, sans votre nom. Vous voyez d’abord ce qui part.
+wishes-page-way-publish-how = La demande de devis part sur un marché, sans votre nom. Vous voyez d’abord ce qui part.
 
 ## Demander et publier.
 
 wishes-page-ask-title = À quelle entreprise voulez-vous demander ?
-wishes-page-ask-title-lead = Elle apprend que le souhait vient de vous, avec sa catégorie, sa zone ({ $area }) et son dernier jour. Rien ne part avant l’écran suivant.
+wishes-page-ask-title-lead = Elle apprend que la demande de devis vient de vous, avec sa catégorie, sa zone ({ $area }) et sa date de fin. Rien ne part avant l’écran suivant.
 wishes-page-publish-title = Demander à des entreprises que vous ne connaissez pas
-wishes-page-publish-title-lead = Tout le monde peut lire un souhait publié : sa catégorie, sa zone ({ $area }), son dernier jour, et ce que vous y ajoutez. Rien ne part avant l’écran suivant.
+wishes-page-publish-title-lead = Tout le monde peut lire une demande de devis publiée : sa catégorie, sa zone ({ $area }), sa date de fin, et ce que vous y ajoutez. Rien ne part avant l’écran suivant.
 wishes-page-who = Une de vos entreprises
 wishes-page-who-none = À choisir
 wishes-page-who-connected = { $peer }, par Allod
 wishes-page-who-letter = { $peer }, par lettre
 wishes-page-who-other = Ou le nom d’une autre
 wishes-page-who-other-hint = Allod l’ajoute à vos entreprises et écrit une lettre, que vous envoyez vous-même.
-wishes-page-tell = Qu’est-ce qui peut partir en plus ?
+wishes-page-tell = Que voulez-vous joindre ?
 wishes-page-tell-how = Seulement ce qui est <mark>surligné</mark>, et { $count } réponses au plus. Les données derrière une réponse restent chez vous.
 wishes-page-tell-none = Allod a trop peu de données pour une réponse arrondie, comme votre consommation annuelle d’électricité. Vous pouvez demander sans.
 wishes-page-tell-wrong = Trop de réponses sont cochées.
-wishes-page-say = Une phrase de votre part
-wishes-page-say-hint = Si vous voulez. Elle part telle que vous l’écrivez.
+wishes-page-say = Ajouter un court message
+wishes-page-say-hint = Facultatif. Il est envoyé tel que vous l’écrivez.
 wishes-page-look = Voir ce qui partirait
 wishes-page-leaves-allod = Demander une offre à { $peer } ?
-wishes-page-leaves-market = Publier ce souhait ?
+wishes-page-leaves-market = Publier cette demande de devis ?
 wishes-page-leaves-letter = Votre lettre à { $peer }
 wishes-page-letter-lead = Allod ne l’envoie pas : c’est vous qui le faites, par e-mail ou par la poste. Quand la réponse arrive, saisissez ses prix.
-wishes-page-stays-read = Vous pouvez clore le souhait à tout moment. Qui l’a lu peut s’en souvenir.
+wishes-page-stays-read = Vous pouvez clore la demande de devis à tout moment. Ceux qui l’ont lue peuvent s’en souvenir.
 wishes-page-send = Envoyer ce qui est surligné
 wishes-page-publish = Publier ce qui est surligné
-wishes-page-sent = { $peer } a votre souhait. Son offre apparaîtra ici.
-wishes-page-sent-later = { $peer } n’a pas encore votre souhait. Il partira dès que possible.
+wishes-page-sent = { $peer } a reçu votre demande de devis. Si l’entreprise fait une offre, vous la verrez ici.
+wishes-page-sent-later = { $peer } n’a pas encore reçu votre demande de devis. Elle partira dès que possible.
 wishes-page-no-market = Il faut pour cela un marché que vous puissiez utiliser, et vous n’en avez pas.
 
 ## Choisir.
@@ -197,25 +197,25 @@ wishes-page-choose-yes = Choisir { $peer }
 wishes-page-goes = Ceci part chez { $peer }, jusqu’au { $day }
 wishes-page-asks = { $peer } demande { $things }
 wishes-page-take-back = Vous pouvez tout reprendre à tout moment. Dès lors, { $peer } ne reçoit plus rien de nouveau.
-wishes-page-may-remember = { $peer } peut se souvenir de ses lectures, même si vous reprenez tout.
+wishes-page-may-remember = { $peer } peut se souvenir de ce qui a été lu, même si vous reprenez tout.
 wishes-page-missing = Il lui faut aussi { $things }
 wishes-page-missing-how = Vous pourrez choisir l’offre une fois ceci rempli. Enregistrer ne prête rien.
 wishes-page-delicate = Cette offre exige { $things }, une information sensible. Cochez pour prêter cette information, ou choisissez une autre offre.
 wishes-page-reveals = Apprendre à { $from } que ceci est vrai pour vous : { $criterion }. C’est une information sensible. Ce n’est pas un prêt, et vous ne pourrez pas la reprendre.
 wishes-page-delicate-income = Cette offre exige vos revenus, une information sensible. Cochez pour les prêter, ou choisissez une autre offre.
 wishes-page-their-terms = Ses conditions, pas les vôtres
-wishes-page-their-terms-how = { $peer } n’accepte pas vos conditions. En choisissant cette offre, vous prêtez à celles-ci.
-wishes-page-choice-closes = Choisir met fin au souhait. Allod dit seulement aux autres entreprises qu’il a pris fin.
+wishes-page-their-terms-how = { $peer } n’accepte pas vos conditions. En choisissant cette offre, vous prêtez aux conditions suivantes.
+wishes-page-choice-closes = Choisir met fin à la demande de devis. Allod dit seulement aux autres entreprises qu’elle a pris fin.
 
 ## D’où viennent les offres.
 
 wishes-page-sources = D’où viennent les offres
 wishes-page-markets = Les marchés
 wishes-page-markets-see = Voir ou ajouter vos marchés
-wishes-page-market-how = Un marché est un tableau d’affichage de souhaits et d’offres, que tout le monde peut tenir. Demandez-en l’adresse à une association ou à un proche de confiance. Sans marché, vous pouvez quand même saisir des offres et demander vous-même aux entreprises.
+wishes-page-market-how = Un marché est un tableau d’affichage de demandes de devis et d’offres, que tout le monde peut tenir. Demandez-en l’adresse à une association ou à un proche de confiance. Sans marché, vous pouvez quand même saisir des offres et demander vous-même aux entreprises.
 wishes-page-market-add = Ajouter un marché
 wishes-page-followed = Les entreprises dont vous suivez les offres
-wishes-page-followed-none = Aucune. Vous pouvez commencer sur l’écran d’une entreprise reliée, ou sur celui d’un souhait.
+wishes-page-followed-none = Aucune. Vous pouvez commencer sur l’écran d’une entreprise reliée, ou sur celui d’une demande de devis.
 wishes-page-follow = Suivre { $peer }
 wishes-page-unfollow = Ne plus suivre
 wishes-page-follow-begin = Suivre ses offres
@@ -223,12 +223,12 @@ wishes-page-follow-change = Changer les offres suivies
 wishes-page-follow-which = { $peer } apprend ce que vous cochez. Ne cochez rien pour arrêter.
 wishes-page-following = Vous suivez ses offres permanentes : { $categories }. { $count ->
         [0] Aucune n’est arrivée.
-        [one] Une est arrivée ; vous la voyez dans un souhait de sa catégorie.
-       *[other] { $count } sont arrivées ; vous les voyez dans un souhait de leur catégorie.
+        [one] Une est arrivée ; vous la voyez dans une demande de devis de sa catégorie.
+       *[other] { $count } sont arrivées ; vous les voyez dans une demande de devis de leur catégorie.
     }
 wishes-page-block = Bloquer ce site
 wishes-page-block-title = Bloquer { $peer } ?
-wishes-page-block-what = Vous ne verrez plus les offres de ce site web, ni d’aucun nom qui en dépend. Il n’en saura rien, et vous pourrez revenir dessus.
+wishes-page-block-what = Vous ne verrez plus les offres de ce site web, ni de ses sous-domaines. Il n’en saura rien, et vous pourrez revenir dessus.
 wishes-page-blocked = Sites web bloqués
 wishes-page-unblock = Débloquer
 
@@ -238,7 +238,7 @@ wishes-page-news = { $count ->
         [one] Une offre
        *[other] { $count } offres
     } pour « { $text } »
-wishes-page-news-from = De la part de { $peers }. Rien n’est prêté tant que vous ne choisissez pas.
+wishes-page-news-from = Provenance : { $peers }. Rien n’est prêté tant que vous ne choisissez pas.
 wishes-page-news-failed = Votre choix pour « { $text } » n’a pas abouti
 wishes-page-notice = Vous avez une offre.
 wishes-page-notice-failed = Votre choix d’une offre n’a pas abouti.

@@ -26,15 +26,15 @@ code-which = Vous avez plusieurs codes de comptoir : dites lequel vous voulez.
 ## Affichage.
 
 code-how = Imprimez ce code. Tout le monde peut s’en servir pour se relier à vous, sans que personne ait à confirmer ici.
-    Il vaut jusqu’à ce que vous le retiriez : allod code remove { $id }
+    Il est valable jusqu’à ce que vous le retiriez : allod code remove { $id }
 code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
-code-reach-market = Il marche depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est ouvert.
-page-code-reach-market = Il marche depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est ouvert. Vos clients donnent leur accord avant qu’il soit contacté.
+code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé.
+page-code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé. Vos clients donnent leur accord avant qu’il soit contacté.
 code-from-market = par un marché
-code-reach-network = Il ne marche que sur votre propre réseau. Pour une lettre, refaites-en un après allod market add URL, ou après allod run --announce avec votre adresse publique.
-code-reach-computer = Il ne marche que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
-code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne marche peut-être plus. Refaites-en un.
-code-risk-down = Personne ne peut se relier par ce code en ce moment : toutes les partitions où il mène sont arrêtées. Il remarchera dès que l’une d’elles reviendra ou qu’un Allod en réserve aura pris le relais.
+code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une lettre, refaites-en un après allod market add URL, ou après allod run --announce avec votre adresse publique.
+code-reach-computer = Il ne fonctionne que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
+code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne fonctionne peut-être plus. Refaites-en un.
+code-risk-down = Personne ne peut se relier par ce code en ce moment : toutes les partitions où il mène sont arrêtées. Il fonctionnera de nouveau dès que l’une d’elles reviendra ou qu’un Allod en réserve aura pris le relais.
 code-risk-one-shard = Ce code ne mène qu’à une seule de vos partitions. Personne ne peut s’en servir tant qu’elle est arrêtée, ou servie par un Allod en réserve dont le code n’a pas l’adresse. Un nouveau code mène à plusieurs.
 code-risk-one-computer = Il manque à ce code une adresse qu’Allod donne aujourd’hui. Si c’est celle de votre Allod en réserve, personne ne peut se servir du code tant que celui-ci a le relais. Un nouveau code les contient toutes.
 code-risk-market = Par le marché, ce code ne mène qu’à la partition qui l’a créé. Tant qu’elle est arrêtée et qu’aucun Allod en réserve n’a pris le relais, personne ne peut se relier par cette voie.
@@ -43,7 +43,7 @@ code-only-one-shard = une seule partition
 code-only-one-computer = il lui manque une adresse
 code-only-market = une seule partition
 code-too-small = Cette fenêtre est trop petite pour le code QR : ajoutez --png FICHIER
-code-removed = Le code est retiré. Qui le scanne l’apprend, et ceux qui sont venus par lui restent reliés.
+code-removed = Le code est retiré. Toute personne qui le scanne en sera informée, et les clients qui l’ont déjà utilisé restent reliés.
 code-none = Vous n’avez pas de code de comptoir. Pour en créer un : allod code add --ask contact/me/email --purpose livraison
 code-column-id = Code
 code-column-asks = Demande
@@ -55,8 +55,8 @@ code-from-nowhere = n’est plus la vôtre
 
 ## Aide.
 
-help-code = Liste les codes durables de votre entreprise, pour le comptoir ou une lettre
-help-code-add = Crée un code, avec la demande que reçoit toute personne qui s’en sert
+help-code = Liste les codes réutilisables de votre entreprise, pour le comptoir ou une lettre
+help-code-add = Crée un code, avec la demande d’informations que reçoit toute personne qui s’en sert
 help-code-add-front = Inscrire cette multiadresse à la place de celles d’Allod, pour un nom ou un répartiteur de charge placé devant toutes les partitions ; peut être répété
 help-code-show = Affiche de nouveau un code
 help-code-remove = Retire un code
@@ -67,21 +67,21 @@ help-code-svg = Écrire le code QR dans ce fichier SVG
 ## La page.
 
 page-code-title = Vos clients se relient par votre code
-page-code-lead = Posez-le sur le comptoir ou mettez-le dans une lettre. Personne n’a rien à confirmer ici, tant qu’Allod tourne et reste ouvert.
+page-code-lead = Posez-le sur le comptoir ou mettez-le dans une lettre. Vous n’avez rien à confirmer, mais Allod doit être en marche et déverrouillé.
 page-code-made = Création : { $day }
 page-code-picture = Code à scanner par les clients
 page-code-as-text = Son texte, pour un e-mail ou un site
 page-code-print = L’imprimer
 page-code-withdraw = Retirer ce code
 page-code-another = Créer un autre code
-page-code-accounts = Qui arrive par un code n’a pas encore de compte chez vous, et peut se donner n’importe quel nom. Comparez les six mots de sa page avant de lui en rattacher un.
+page-code-accounts = Une personne reliée par un code n’a pas encore de compte chez vous, et peut se donner n’importe quel nom. Comparez les six mots de sa page avant de lui en rattacher un.
 page-code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
-page-code-reach-network = <b>Ce code ne marche que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. Ajoutez un marché dans les réglages, ou faites régler votre adresse publique dans Allod, puis créez un nouveau code.
-page-code-reach-computer = <b>Ce code ne marche que sur cet ordinateur.</b> Ajoutez un marché dans les réglages, ou faites régler Allod pour que d’autres puissent le joindre. Créez ensuite un nouveau code.
-page-code-reach-nowhere = <b>L’adresse de ce code n’est plus celle que donne Allod :</b> il ne marche peut-être plus. Créez-en un nouveau, et remplacez ce que vous avez imprimé.
+page-code-reach-network = <b>Ce code ne fonctionne que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. Ajoutez un marché dans les réglages, ou faites régler votre adresse publique dans Allod, puis créez un nouveau code.
+page-code-reach-computer = <b>Ce code ne fonctionne que sur cet ordinateur.</b> Ajoutez un marché dans les réglages, ou faites régler Allod pour que d’autres puissent le joindre. Créez ensuite un nouveau code.
+page-code-reach-nowhere = <b>L’adresse de ce code n’est plus celle que donne Allod :</b> il ne fonctionne peut-être plus. Créez-en un nouveau, et remplacez ce que vous avez imprimé.
 page-code-asks-nothing = Il ne demande rien.
 page-code-needed = Nécessaire
-page-code-optional = Au choix
+page-code-optional = Facultatif
 page-code-purpose = Pour quoi
 page-code-lasts = Pour combien de temps
 page-code-days = { $count ->
@@ -90,17 +90,17 @@ page-code-days = { $count ->
  }
 page-code-no-end = Jusqu’à la reprise
 page-code-new-title = Créez un code pour votre comptoir
-page-code-new-lead = Vous l’imprimez une fois. Chaque personne qui le scanne se relie à vous, reçoit cette demande et décide de ce qu’elle prête.
+page-code-new-lead = Vous l’imprimez une fois. Chaque personne qui le scanne se relie à vous, reçoit cette demande d’informations et décide de ce qu’elle prête.
 page-code-make = Créer le code
 page-code-added = Votre code est prêt.
 page-code-print-title = Imprimez votre code
-page-code-print-how = Imprimez cette page depuis votre navigateur, avec Ctrl+P. Seule la feuille ci-dessous sort. Jetez-y un œil de temps en temps : quelqu’un pourrait coller un autre code par-dessus.
+page-code-print-how = Imprimez cette page depuis votre navigateur, avec Ctrl+P. Seule la feuille ci-dessous sera imprimée. Jetez-y un œil de temps en temps : quelqu’un pourrait coller un autre code par-dessus.
 page-code-sheet-title = Reliez-vous à { $name } avec Allod
 page-code-sheet-how = Ouvrez Allod, choisissez « Relier une entreprise », puis scannez ce code.
 page-code-sheet-yours = Vous voyez ce que nous demandons, et pourquoi, avant de prêter quoi que ce soit. Vous pouvez le reprendre à tout moment.
 page-code-withdraw-title = Retirer ce code ?
-page-code-withdraw-how = Qui le scannera ensuite apprendra qu’il est retiré, où qu’il soit imprimé. C’est définitif. Les clients venus par ce code restent reliés.
+page-code-withdraw-how = Toute personne qui le scannera ensuite apprendra qu’il est retiré, où qu’il soit imprimé. C’est définitif. Les clients venus par ce code restent reliés.
 page-code-keep = Le garder
 page-code-withdrawn = Le code est retiré.
 page-code-words = Vos six mots
-page-code-words-how = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si elle en voit d’autres, vous êtes en relation avec quelqu’un d’autre.
+page-code-words-how = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si l’entreprise en voit d’autres, vous êtes en relation avec quelqu’un d’autre.

@@ -11,31 +11,31 @@ node-too-many-folders = Allod lit déjà { $most } dossiers et ne peut pas en su
 
 ## Output.
 
-collect-added = Allod lit désormais les fichiers de { $folder }, et ceux qui y arriveront. Il n’en modifie aucun, et ne change rien à ce que vous prêtez.{ SYSTEM() ->
+collect-added = Allod lit désormais les fichiers du dossier { $folder }, et ceux qui y arriveront. Il n’en modifie aucun, et ne change rien à ce que vous prêtez.{ SYSTEM() ->
     [windows] {" "}Sous Windows, un fichier qui réussirait à attaquer Allod pourrait lire vos autres fichiers et les envoyer ailleurs.
    *[other] {""}
  }
-collect-removed = Allod ne lit plus { $folder }. Ce qui en est venu reste dans vos données.
+collect-removed = Allod ne lit plus { $folder }. Ce qui a déjà été importé reste dans vos données.
 collect-none = Allod ne lit aucun dossier. Pour en ajouter un : allod collect add DOSSIER
-collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod reprendra dès son retour.
-collect-why-lent = { $file } attend, car une entreprise en recevrait quelque chose.
-collect-why-question = { $file } attend, car Allod a un doute sur la façon de le lire.
-collect-by-hand = Si vous le voulez : allod import { SHELL($file) }
+collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod reprendra dès qu’il sera accessible.
+collect-why-lent = { $file } est en attente, car une entreprise en recevrait quelque chose.
+collect-why-question = { $file } est en attente, car Allod a un doute sur la façon de le lire.
+collect-by-hand = Pour l’importer quand même : allod import { SHELL($file) }
 collect-why-memory = Allod a renoncé à lire { $file } : il demandait trop de mémoire.
 collect-why-time = Allod a renoncé à lire { $file } : cela prenait trop de temps.
 collect-why-output = Allod a renoncé à lire { $file } : il aurait produit trop de données.
 collect-why-crashed = Allod a renoncé à lire { $file } : la lecture a planté.
-collect-why-interrupted = Allod s’est arrêté pendant la lecture de { $file }. Il peut en manquer tout ou partie.
-collect-again = Allod ne réessaiera pas de lui-même. Si ce fichier est fiable : allod collect retry { SHELL($file) }
+collect-why-interrupted = Allod s’est arrêté pendant la lecture du fichier { $file }. Il peut en manquer tout ou partie.
+collect-again = Allod ne réessaiera pas automatiquement. Si ce fichier est fiable : allod collect retry { SHELL($file) }
 collect-retried = Allod va relire { $file }. En cas de nouvel échec, le fichier reviendra dans la liste.
 collect-folder = Dossier
-collect-last = Dernier ajout
+collect-last = Dernier import
 collect-records = Fiches
 
 ## The page.
 
 page-collect-title = Laisser Allod lire un dossier
-page-collect-lead = Relevés, e-mails, contacts et agendas arrivent alors tout seuls. Allod ignore les autres fichiers, et aucune entreprise ne reçoit quoi que ce soit par ce biais.
+page-collect-lead = Relevés, e-mails, contacts et agendas sont alors importés automatiquement. Allod ignore les autres fichiers, et aucune entreprise ne reçoit quoi que ce soit par ce biais.
 page-collect-add = Ajouter un dossier
 page-collect-downloads = Lire mes téléchargements
 page-collect-mail = Lire le dossier de ma messagerie
@@ -43,12 +43,12 @@ page-collect-which = Quel dossier ? <span class="hint">Par exemple Documents/Ban
 page-collect-do = Lire ce dossier
 page-collect-stop = Ne plus lire
 page-collect-brought = { $count ->
-    [0] Rien n’en est encore venu.
-    [one] Une fiche en est venue, le { $day }.
-   *[other] { $count } fiches en sont venues, la dernière le { $day }.
+    [0] Rien n’a encore été importé.
+    [one] Une fiche importée, le { $day }.
+   *[other] { $count } fiches importées, la dernière le { $day }.
  }
-page-collect-by-hand = Si vous le voulez, choisissez-le en haut de cette page. Sinon, retirez-le du dossier.
-page-collect-given-up = Allod ne réessaiera pas de lui-même. Si ce fichier ne vous dit rien, retirez-le du dossier.
+page-collect-by-hand = Pour l’importer, choisissez-le en haut de cette page. Sinon, retirez-le du dossier.
+page-collect-given-up = Allod ne réessaiera pas automatiquement. Si ce fichier ne vous dit rien, retirez-le du dossier.
 page-collect-retry = Réessayer
 page-collect-waits = { $count ->
     [one] Un fichier de votre dossier vous attend
@@ -61,26 +61,26 @@ help-collect = Lit chaque fichier qui arrive dans un dossier
 help-collect-add = Lit les fichiers d’un dossier, puis chaque nouveau fichier tant qu’Allod est ouvert
 help-collect-add-folder = N’importe quel dossier, comme vos téléchargements ou celui de votre messagerie
 help-collect-list = Liste les dossiers, et les fichiers qui vous attendent
-help-collect-remove = Arrête de lire un dossier ; ce qui en est venu reste
+help-collect-remove = Arrête de lire un dossier ; ce qui a été importé est conservé
 help-collect-remove-folder = Un dossier affiché par allod collect list
 help-collect-retry = Relit un fichier qu’Allod avait renoncé à lire
 help-collect-retry-file = Un fichier affiché par allod collect list
 
 ## Recipes of `import --how`.
 
-import-from-vdirsyncer = Faire venir contacts et agendas tout seuls, avec vdirsyncer
+import-from-vdirsyncer = Importer contacts et agendas automatiquement, avec vdirsyncer
 import-how-vdirsyncer =
     Installez vdirsyncer. Il fonctionne avec Nextcloud, iCloud, Fastmail et d’autres serveurs CardDAV ou CalDAV.
     Dans ses réglages, reliez votre serveur, avec read_only = true, à un stockage de type filesystem dans ~/Collected/contacts.
-    Lancez-le une fois, puis faites-le lancer chaque heure par votre système. Le guide d’Allod donne les réglages et les commandes, sous « Let Allod read a folder ».
+    Lancez-le une fois, puis programmez son lancement toutes les heures. Le guide d’Allod donne les réglages et les commandes, sous « Let Allod read a folder ».
     Tapez : allod collect add ~/Collected
 import-from-mbsync = Trouver les entreprises dans une copie de vos e-mails, avec mbsync
 import-how-mbsync =
-    Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et apporte aussi factures et réponses.
-    Sinon, installez isync (sous Windows, dans WSL). Dans ~/.mbsyncrc, faites qu’un canal ne fasse que copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
-    Lancez mbsync -a, puis faites-le lancer chaque heure par votre système.
+    Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et importe aussi factures et réponses.
+    Sinon, installez isync (sous Windows, dans WSL). Dans ~/.mbsyncrc, configurez un canal qui se contente de copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
+    Lancez mbsync -a, puis programmez son lancement toutes les heures.
     Tapez : allod collect add ~/Collected
-import-from-woob = Faire venir vos paiements tout seuls, avec woob
+import-from-woob = Importer vos paiements automatiquement, avec woob
 import-how-woob =
     Installez woob, et ajoutez votre banque avec woob bank. C’est le programme d’un autre projet, et il aura le mot de passe de votre banque. Vérifiez qu’elle le permet.
     Trouvez l’identifiant de votre compte avec woob bank list.

@@ -3,103 +3,103 @@
 node-no-company = No company on your list is called "{ $name }".
     .try = allod companies, or allod companies add { $name }
 node-bad-company-detail = { $what ->
-    [name] A company needs a name, of 200 letters at most.
-    [thing] Say what it has in a few words, 200 letters at most.
-    [email] That is not an email address like privacy@example.com.
-    [web] That is not a web address like https://example.com/privacy.
+    [name] A company needs a name of up to 200 characters.
+    [thing] Describe what it has in a few words, up to 200 characters.
+    [email] Enter an email address like privacy@example.com.
+    [web] Enter a web address like https://example.com/privacy.
    *[other] That address is too long.
  }
     .try = allod companies --help
-node-company-connected = { $name } is connected with you, so it stays on your list.
+node-company-connected = { $name } is connected to you, so it stays on your list.
     .try = allod forget { $name }
 node-several-companies = { $sort ->
-    [both] "{ $name }" fits two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anybody can take a name, so Allod keeps them apart.
-   *[other] "{ $name }" fits several entries: { $fits }.
+    [both] "{ $name }" matches two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anyone can use a company's name, so Allod keeps them separate.
+   *[other] "{ $name }" matches several entries: { $fits }.
  }
-    .try = type { $other } or { $peer } instead of the name. If they are one company: allod companies merge { $peer } { $other }
-node-same-company = These are one company already: { $name }.
+    .try = type { $other } or { $peer } instead of the name. If they're the same company: allod companies merge { $peer } { $other }
+node-same-company = These are already the same company: { $name }.
     .try = allod companies
-node-merges-no-company = { $name } is not connected as a company, so it can't be joined with one.
+node-merges-no-company = { $name } isn't connected as a company, so it can't be merged with one.
     .try = allod peers rename { $name } NAME
-node-not-merged = You have corrected nothing about { $name }, so there is nothing to undo.
+node-not-merged = You haven't made any corrections to { $name }, so there's nothing to undo.
     .try = allod companies corrections
-node-list-not-fetched = The list did not come from { $from }: { $fault ->
-    [status] the site does not offer it.
-    [redirected] the site points to another one.
+node-list-not-fetched = The list couldn't be downloaded from { $from }: { $fault ->
+    [status] the site doesn't offer it.
+    [redirected] the site redirects to another site.
     [too-large] it is too large.
    *[other] the site can't be reached.
  }
     .try = download it in your browser, then allod companies update --from FILE
-node-not-a-list = Allod can't read { $from } as the list of datenanfragen.de or of the CNIL.
+node-not-a-list = Allod can't read { $from } as a list from datenanfragen.de or the CNIL.
     .try = allod companies update
-companies-set-missing = Say what to set: --category or --contract.
+companies-set-missing = Choose what to set: --category or --contract.
     .try = allod companies set "Corner Shop" --category groceries
-companies-no-list = The public list of companies is not on this computer yet.
+companies-no-list = The public list of companies isn’t on this computer yet.
     .try = allod companies update
-companies-no-mail = Allod found no mail that it can read in { $name }.
+companies-no-mail = Allod didn’t find any emails it can read in { $name }.
     .try = allod import --how mail
 
 ## Output.
 
-companies-none = Allod knows none of your companies yet. Bring in a bank statement or your mail: allod import FILE
-companies-nobody-has = Allod knows no company that has this.
+companies-none = Allod hasn’t found any of your companies yet. Import a bank statement or your emails: allod import FILE
+companies-nobody-has = Allod doesn’t know of any company that has this.
 companies-added = { $name } is on your list.
 companies-noted = Your note about { $name } is saved.
-companies-removed = { $name } is off your list. It is not told, and it keeps what it has.
+companies-removed = { $name } has been removed from your list. It won’t be told, and it keeps the data it has.
 companies-updated = The public list on this computer has { $count } { $count ->
     [one] company
    *[other] companies
  }, as of { $day }.
-companies-not-listed = The public list has no such company. To add it by hand: allod companies add { SHELL($name) } --email EMAIL
+companies-not-listed = That company isn’t on the public list. To add it manually: allod companies add { SHELL($name) } --email EMAIL
 companies-mail-read = Allod looked at { $count } { $count ->
-    [one] mail
-   *[other] mails
- }, and keeps no subject and no text.
-companies-discovered = Your mail and your payments show { $count } { $count ->
+    [one] email
+   *[other] emails
+ }. It doesn’t keep their subjects or text.
+companies-discovered = Your emails and payments show { $count } { $count ->
     [one] company
    *[other] companies
  }. { $new ->
-    [0] None is new.
+    [0] None are new.
     [one] One is new.
    *[other] { $new } are new.
  }
 companies-next-list = To see who has what: allod companies
-companies-next-add = To put one on your list: allod companies add { SHELL($name) }
-companies-next-ask = To ask what it has about you: allod rights request { SHELL($who) } access
-companies-next-check = Allod guessed where your letters go. To confirm or correct it: allod companies add { SHELL($who) } --email EMAIL
-companies-next-address = To say where your letters go: allod companies add { SHELL($who) } --email EMAIL
-companies-next-choose = Several senders write as { $name }: { $claims }. Anybody can take a name, so Allod guesses none. Check on a bill, then: allod companies add { SHELL($who) } --email EMAIL
-companies-next-country = The public list has an address for some countries only. To say where you live: allod set contact/me/country=COUNTRY
-companies-namesake = Another entry has this name, so type { $who } for this one. If both are one company: allod companies merge { SHELL($who) } { $other }
-companies-merge-counts = They become one company, called { $name }. Their payments, mail and letters count together, also those to come.
-companies-merge-requests = Your requests to { $name } will go through Allod to the connection “{ $peer }”, with the details in them, such as a new address. Say yes only if you know that it is this company.
+companies-next-add = To add one to your list: allod companies add { SHELL($name) }
+companies-next-ask = To ask what data it has about you: allod rights request { SHELL($who) } access
+companies-next-check = Allod guessed where to send your letters. To confirm or correct it: allod companies add { SHELL($who) } --email EMAIL
+companies-next-address = To set where your letters go: allod companies add { SHELL($who) } --email EMAIL
+companies-next-choose = Several senders use the name { $name }: { $claims }. Anyone can use that name, so Allod won’t guess. Check a bill, then: allod companies add { SHELL($who) } --email EMAIL
+companies-next-country = The public list only has an address for some countries. To set your country: allod set contact/me/country=COUNTRY
+companies-namesake = Another entry has this name, so type { $who } for this one. If they’re the same company: allod companies merge { SHELL($who) } { $other }
+companies-merge-counts = They’ll become one company called { $name }. Their payments, emails and letters will be combined, including future ones.
+companies-merge-requests = Your requests to { $name } will go through Allod to the connection “{ $peer }”, along with the details in them, such as a new address. Only say yes if you know it really is this company.
 companies-merge-letters = Your letters to { $name } will go to { $to }.
 companies-merge-undo = Nothing is lent or sent now. To undo it later: allod companies reset { SHELL($who) }
-companies-merge-ask = Are they one company?
-companies-merged = They are one company now: { $name }.
-companies-apart = Your corrections of it are undone.
-companies-merged-from = Joined from
+companies-merge-ask = Are they the same company?
+companies-merged = They’re now one company: { $name }.
+companies-apart = Your corrections to it have been undone.
+companies-merged-from = Merged from
 companies-connected-as = Connection
 companies-by-salary = { $count } { $count ->
-    [one] salary
-   *[other] salaries
+    [one] salary payment
+   *[other] salary payments
  }
 companies-company = Company
 companies-has = Has
 companies-may-have = May have
-companies-known-by = Known from
+companies-known-by = Source
 companies-first = First seen
 companies-last = Last seen
-companies-writes-from = Writes from
+companies-writes-from = Emails from
 companies-legal-name = Legal name
-companies-web = Web site
+companies-web = Website
 companies-contract-email = Email for contracts
 companies-contract-address = Address for contracts
-companies-number = Your number there
+companies-number = Your reference
 companies-requests = Your requests
 companies-by-mail = { $count } { $count ->
-    [one] mail
-   *[other] mails
+    [one] email
+   *[other] emails
  }
 companies-by-bank = { $count } { $count ->
     [one] payment
@@ -119,45 +119,45 @@ companies-your-phone = your phone number
 companies-your-address = your address
 companies-your-birthday = your date of birth
 companies-your-bank_account = your bank account
-import-from-mail = Get your mail, to see which companies know you
+import-from-mail = Get your emails to see which companies know you
 import-how-mail =
     Connect your mailbox, and skip the other steps. On the page, choose Connect a mailbox. In a terminal: allod mail add ADDRESS
-    If you would rather not, get a file. With Gmail, open takeout.google.com. Choose Mail alone, and download the archive when it is ready.
-    With another provider, use a mail program. In Thunderbird, take the file INBOX from the folder ImapMail of your profile. In Apple Mail, choose Export Mailbox.
-    Bring in the file as it is. It can have any size.
+    If you’d rather not, get a file. With Gmail, go to takeout.google.com. Select only Mail, and download the archive when it’s ready.
+    With another provider, use an email program. In Thunderbird, use the INBOX file in your profile’s ImapMail folder. In Apple Mail, choose Export Mailbox.
+    Import the file as it is. It can be any size.
 
 ## Help.
 
-help-companies = Lists the companies that have something of yours, and how Allod knows
-help-companies-has = Only those that have or may have this: address, email, phone, or a thing like contact/me/city
+help-companies = Lists the companies that have your data, and how Allod knows
+help-companies-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
 help-companies-show = Shows what one company has, and where your letters go
 help-companies-show-who = The company's name or its domain
 help-companies-add = Adds a company, or changes where your letters to it go
 help-companies-add-name = The company's name
 help-companies-add-email = Its email address for questions about your data
 help-companies-add-address = Its postal address
-help-companies-add-web = Its web site, or its form for requests
-help-companies-add-contract-email = Its email address for cancelling a contract or telling of a move
-help-companies-add-contract-address = Its postal address for that
-help-companies-add-number = Your customer or contract number there
+help-companies-add-web = Its website, or its request form
+help-companies-add-contract-email = Its email address for cancelling a contract or reporting a change of address
+help-companies-add-contract-address = Its postal address for the same purposes
+help-companies-add-number = Your customer or contract number with it
 help-companies-note = Notes what a company has
 help-companies-note-who = The company's name or its domain
-help-companies-note-what = address, email, phone, a thing like contact/me/city, or your own words in quotation marks
-help-companies-note-not = It does not have these: removes your note or Allod's guess
-help-companies-remove = Takes a company off your list until you add it again
+help-companies-note-what = address, email, phone, a detail like contact/me/city, or your own words in quotation marks
+help-companies-note-not = It doesn't have these: removes your note or Allod's guess
+help-companies-remove = Removes a company from your list until you add it again
 help-companies-remove-who = The company's name or its domain
-help-companies-merge = Joins two entries that are one company, after saying what follows
+help-companies-merge = Merges two entries for the same company, after explaining what will change
 help-companies-merge-who = A name, a domain or an id
-help-companies-merge-into = The entry whose name and address stay
-help-companies-merge-yes = Joins them without asking
-help-companies-reset = Undoes all your corrections of a company or a payee
+help-companies-merge-into = The entry whose name and address are kept
+help-companies-merge-yes = Merges them without asking
+help-companies-reset = Undoes all your corrections to a company or a payee
 help-companies-reset-who = The company's name or its domain
 help-companies-find = Searches the public list of companies, on this computer
-help-companies-find-text = A part of its name or of its domain
-help-companies-update = Fetches the public list of companies from datenanfragen.de
-help-companies-update-from = A copy of that list or of the CNIL's; the word cnil fetches the CNIL's list of French organisations
-help-companies-discover = Finds companies in your mail and your payments
-help-companies-discover-file = An mbox file, a ZIP archive that holds one, or the folder of a mail program
+help-companies-find-text = Part of its name or domain
+help-companies-update = Downloads the public list of companies from datenanfragen.de
+help-companies-update-from = A copy of that list or the CNIL's; the word cnil downloads the CNIL's list of French organisations
+help-companies-discover = Finds companies in your emails and payments
+help-companies-discover-file = An mbox file, a ZIP archive that contains one, or an email program’s folder
 
 ## The page.
 
@@ -167,77 +167,77 @@ page-register-count = { $count ->
    *[other] { $count } companies are on your list
  }
 page-register-title = Companies without Allod
-page-register-lead = You note what they have, and write to them. Allod prepares the letter.
+page-register-lead = Keep a note of what they have, and write to them. Allod prepares the letter.
 page-register-who-address = Who has my address?
-page-register-empty = Most companies don’t run Allod yet
-page-register-empty-how = They have things about you all the same. Your mail and your payments show which ones, and Allod prepares the letters that they must answer.
+page-register-empty = Most companies don’t use Allod yet
+page-register-empty-how = They still have data about you. Your emails and payments show which ones, and Allod prepares letters that they must reply to.
 page-register-find = Find companies that have your data
-page-register-find-others = Find others in your mail and payments
-page-register-add = Note a company without Allod
-page-register-due = must answer by <b>{ $day }</b>
-page-register-late = had to answer by <b>{ $day }</b>
+page-register-find-others = Find more in your emails and payments
+page-register-add = Add a company without Allod
+page-register-due = must reply by <b>{ $day }</b>
+page-register-late = was due to reply by <b>{ $day }</b>
 page-register-since = since <b>{ $month }</b>
 page-register-has = It has { $things }.
 page-register-may-have = It may have { $things }.
 page-register-one = { $name } has { $count ->
-    [one] one thing
-   *[other] { $count } things
- } of yours{ $more ->
+    [one] one
+   *[other] { $count }
+ } of your details{ $more ->
     [0] {""}
     [one] , and maybe one more
    *[other] , and maybe { $more } more
  }
 page-register-one-noted = You noted { $count ->
-    [one] one thing
-   *[other] { $count } things
+    [one] one detail
+   *[other] { $count } details
  } that { $name } has
-page-register-one-unknown = { $name } may have things of yours
-page-register-one-lead = It isn’t connected through Allod, so you can’t take anything back here. You can write to it, and it must answer.
-page-register-besides = What it has from elsewhere
-page-register-other-thing = In your words
+page-register-one-unknown = { $name } may have some of your details
+page-register-one-lead = It isn’t connected through Allod, so you can’t take anything back here. You can write to it about your data, and under the GDPR it must reply.
+page-register-besides = What it has from other sources
+page-register-other-thing = In your own words
 page-register-mails = { $count } { $count ->
-    [one] mail
-   *[other] mails
+    [one] email
+   *[other] emails
  } from { $sender }{ $bills ->
     [0] .
     [one] , one about a bill or an order.
    *[other] , { $bills } about bills or orders.
  }
-page-register-last = The last was on { $day }.
-page-register-unproven = Your mail provider did not confirm the sender.
+page-register-last = The latest was on { $day }.
+page-register-unproven = Your email provider didn’t confirm the sender.
 page-register-charges = See all years
-page-register-you-noted = You noted it.
+page-register-you-noted = You noted this.
 page-register-maybe = It may have this.
-page-register-yes = Yes, it has
+page-register-yes = Yes, it has this
 page-register-no = It doesn’t have this
-page-register-note = Note another thing
+page-register-note = Add another detail
 page-register-note-what = What does { $name } have?
-page-register-note-do = Note it
+page-register-note-do = Save note
 page-register-write = Write to { $name }
-page-register-access = What do you have about me?
-page-register-access-how = It must tell you, and it costs you nothing.
+page-register-access = What data do you have about me?
+page-register-access-how = Under the GDPR it must tell you, normally for free.
 page-register-rectify = Correct something
 page-register-rectify-how = A new address, for example.
 page-register-erase = Delete what you no longer need
-page-register-erase-how = It keeps what your contract and the law need, such as bills.
+page-register-erase-how = It keeps what your contract and the law require, such as bills.
 page-register-other = Stop its ads, cancel a contract, or something else
-page-register-where = Where does your letter go?
-page-register-where-how = One of them is enough. Look for “privacy” at the foot of its web site.
+page-register-where = Where should your letter go?
+page-register-where-how = You only need one of these. Look for “privacy” at the bottom of its website.
 page-register-guessed = Allod guessed this. Check it before you write.
 page-register-nowhere = Allod doesn’t know yet.
 page-register-confirm = Confirm or correct it
 page-register-say-where = Enter an address
 page-register-not-mine = Not one of your companies?
-page-register-remove-how = Your notes about it go too. It stays off your list until you add it again.
+page-register-remove-how = Your notes about it will be removed too. It stays off your list until you add it again.
 page-register-hide-how = Its payments still count. It stays off your list until you undo this or add it again.
-page-register-remove = Take it off your list
-page-register-add-title = Which company has something of yours?
-page-register-add-name = Its name
+page-register-remove = Remove from your list
+page-register-add-title = Which company has your data?
+page-register-add-name = Company name
 page-register-add-has = What does it have?
-page-register-add-has-how = One thing on each line. Leave it out if you don’t know, and ask.
-page-register-add-web = A form on its web site
-page-register-add-do = Add it
-page-register-new = { $name } is new among your companies
+page-register-add-has-how = One detail per line. If you don’t know, leave it blank and ask the company.
+page-register-add-web = A form on its website
+page-register-add-do = Add company
+page-register-new = { $name } is new to your list of companies
 page-register-news = { $count ->
     [one] A new company knows you
    *[other] { $count } new companies know you
@@ -247,7 +247,7 @@ page-having-title = { $count ->
    *[other] { $count } companies have
  } { $thing }
 page-having-maybe-title = { $count ->
-    [0] Allod knows no company that has
+    [0] Allod doesn’t know of any company that has
     [one] One company may have
    *[other] { $count } companies may have
  } { $thing }
@@ -257,33 +257,33 @@ page-having-may = { $count ->
  }
 page-having-see = See all companies that have or may have it
 page-having-other = Who has what
-page-having-others = Apart from companies, you lend it to { $names }.
-page-having-sure = Certain
+page-having-others = Besides companies, you lend it to { $names }.
+page-having-sure = Definitely
 page-having-maybe = Maybe
-page-having-maybe-how = Nothing proves it. Open a company to say yes or no, or to ask it.
+page-having-maybe-how = There’s no proof of this. Open a company to say yes or no, or to ask it.
 page-find-title = Which companies have your data?
-page-find-lead = Your mail and your payments know. Allod looks there, and nothing leaves this computer.
-page-find-mail = Your mail, as a file
-page-find-only = Allod reads who wrote, when, and the subject. Never the mail itself.
+page-find-lead = Your emails and payments can tell you. Allod looks through them, and nothing leaves this computer.
+page-find-mail = Your emails, as a file
+page-find-only = Allod only reads the headers, such as the sender, date and subject, never the message itself.
 page-find-how = How to get this file
 page-find-payments = Allod also looks through { $count ->
     [one] the payment that is
    *[other] the { $count } payments that are
  } already here.
-page-find-no-payments = Bring in a bank statement too
-page-find-do = Find them
-page-find-by-name = Look for one by its name
-page-find-no-mail = Allod found no mail in this file. Nothing has changed.
+page-find-no-payments = Import a bank statement too
+page-find-do = Find companies
+page-find-by-name = Search by name
+page-find-no-mail = Allod didn’t find any emails in this file. Nothing has changed.
 page-found-see = See which companies know you
 page-found-companies = { $count ->
-    [0] Allod has found no company yet
+    [0] Allod hasn’t found any companies yet
     [one] One company knows you
    *[other] { $count } companies know you
  }
-page-found-companies-lead = Your mail and your payments show it. No company learns that you looked.
-page-found-paid = Your payments show them
-page-found-writing = Likely: they only write to you
-page-found-untick = Untick any that are not companies.
+page-found-companies-lead = This comes from your emails and payments. No company is told that you looked.
+page-found-paid = Found in your payments
+page-found-writing = Likely: only found in your emails
+page-found-untick = Untick any that aren’t companies.
 page-found-keep = Keep these companies
 page-found-keep-none = Keep none
 page-found-kept = { $count ->
@@ -295,28 +295,28 @@ page-found-people = Not a company: { $count } { $count ->
     [one] person
    *[other] people
  }
-page-found-people-why = Their mail looks personal, so Allod leaves them out.
+page-found-people-why = Their emails look personal, so Allod leaves them out.
 page-found-people-add = One of them is a company
 page-directory-search = Search the public list of companies
 page-directory-known = <b>on your list</b>
 page-directory-unknown = not on your list
-page-directory-none = The association datenanfragen.de keeps a free list of where to write to companies. Allod fetches all of it, so nobody learns whom you look for.
-page-directory-fetch = Fetch the list
-page-directory-newest = Fetch the newest
-page-directory-country = Allod suggests only addresses that serve that country.
-page-directory-cnil = Few French companies are in that list. The CNIL publishes where to write to every organisation that has a data protection officer. Allod fetches all of it from data.gouv.fr, about 30 MB.
-page-directory-cnil-fetch = Fetch the list of the CNIL
-page-directory-cnil-newest = Fetch the newest of the CNIL
-page-directory-lost = The public list of companies is gone
-page-directory-lost-why = A copy of your data does not hold the public list. The addresses that you confirmed are still here, and those that Allod guessed come back when you fetch the list again.
-page-directory-by-hand = Not here? Add it by hand
+page-directory-none = The association datenanfragen.de keeps a free list of company contact addresses. Allod downloads the whole list, so no one finds out who you’re looking for.
+page-directory-fetch = Download the list
+page-directory-newest = Download the latest
+page-directory-country = Allod only suggests addresses that cover that country.
+page-directory-cnil = Few French companies are on that list. The CNIL publishes contact addresses for every organisation that has a data protection officer. Allod downloads the whole list (about 30 MB) from data.gouv.fr.
+page-directory-cnil-fetch = Download the CNIL list
+page-directory-cnil-newest = Update the CNIL list
+page-directory-lost = The public list of companies is missing
+page-directory-lost-why = Backups don’t include the public list. The addresses you confirmed are still here, and the ones Allod guessed will come back when you download the list again.
+page-directory-by-hand = Not here? Add it manually
 page-register-peer = { $name } (connected through Allod)
-page-register-writes-most = Who writes to you most
-page-register-ads = { $count } of its mails look like ads.
+page-register-writes-most = Who emails you most
+page-register-ads = { $count } of its emails look like ads.
 page-register-stop-ads = Tell it to stop
-page-register-unused = Companies that you may no longer use
-page-register-unpaid-since = Your statements show no payment since { $month }.
-page-register-silent-since = It has not written since { $month }.
+page-register-unused = Companies you may no longer use
+page-register-unpaid-since = Your statements show no payments since { $month }.
+page-register-silent-since = It hasn’t emailed you since { $month }.
 page-register-ask-to-delete = Ask it to delete your data
 page-register-more = { $count } more
 page-register-contracts = Contracts
@@ -325,74 +325,74 @@ page-register-shops = { $count ->
     [one] One shop
    *[other] { $count } shops
  } where you only paid by card
-page-register-shops-why = Paying by card at a till tells a shop neither your bank account nor your address.
-page-register-one-shop = Nothing shows that { $name } has anything of yours
-page-register-shop-lead = You only paid there by card. At a till, that tells a shop neither your bank account nor your address.
+page-register-shops-why = Paying by card at a till doesn’t give a shop your bank account or your address.
+page-register-one-shop = There’s no sign that { $name } has any of your details
+page-register-shop-lead = You’ve only paid there by card. At a till, that doesn’t give a shop your bank account or your address.
 page-register-debit = It takes direct debits from your account.
 page-register-salary = It pays your salary into your account.
-page-register-unproven-by-bank = It may have this. Your payments do not prove it.
-page-register-former = This is what it was at that time. You have changed it since.
-page-register-country = The country where you live
-page-register-country-why = The public list has an address for some countries only, and Allod does not know yours.
-page-register-country-link = Say where you live
+page-register-unproven-by-bank = It may have this. Your payments don’t prove it.
+page-register-former = This is what it was at the time. You’ve changed it since.
+page-register-country = The country you live in
+page-register-country-why = The public list only has an address for some countries, and Allod doesn’t know yours.
+page-register-country-link = Set your country
 page-having-earlier = { $count ->
-    [one] 1 company may have a former one
-   *[other] { $count } companies may have a former one
+    [one] 1 company may have an old one
+   *[other] { $count } companies may have an old one
  }
-page-guess-check = Allod can’t tell what is right. Check on a bill or the web site of { $name } before you choose an address. Until then, Allod writes no letter with your details.
-page-guess-claims = <b>Several senders write as { $name }:</b> { $senders }. Anybody can take a name, so Allod prefers none.
-page-guess-listed = A guess from the public list, for { $name }.
-page-guess-mail = A guess from your mail.
-page-guess-do = I have checked: write there
-page-guess-done = Your letters go to the address that you chose.
-page-guess-none = You chose no address, so nothing has changed.
+page-guess-check = Allod can’t tell what’s right. Check a bill or the { $name } website before you choose an address. Until then, Allod won’t write any letters with your details.
+page-guess-claims = <b>Several senders use the name { $name }:</b> { $senders }. Anyone can use that name, so Allod doesn’t favour any of them.
+page-guess-listed = Guessed from the public list’s entry for { $name }.
+page-guess-mail = Guessed from your emails.
+page-guess-do = I’ve checked: use this address
+page-guess-done = Your letters will go to the address you chose.
+page-guess-none = You didn’t choose an address, so nothing has changed.
 page-which-title = Which { $name } do you mean?
-page-which-lead = Anybody who connects can take a company’s name, so Allod does not take one for the other.
-page-same-namesake = Another entry is called { $name } too. A connection chooses its own name, so Allod keeps them apart.
+page-which-lead = Anyone who connects can use a company’s name, so Allod doesn’t assume they’re the same.
+page-same-namesake = Another entry is also called { $name }. A connection chooses its own name, so Allod keeps them separate.
 page-same-see-other = See the other one
-page-same-they-are = They are the same company
+page-same-they-are = They’re the same company
 page-same-twice = On your list twice?
-page-same-one = You said that these are one company
-page-same-parts = You joined { $names }.
+page-same-one = You said these are the same company
+page-same-parts = You merged { $names }.
 page-same-link = Same as…
-page-same-part = Part them again
-page-same-apart = The entries are apart again.
+page-same-part = Separate them
+page-same-apart = The entries are separate again.
 page-same-title = Which company is the same as { $name }?
-page-same-lead = You see what follows before anything changes.
-page-same-nobody = Allod finds no other company.
-page-same-ask = Are these two one company?
+page-same-lead = You’ll see what this means before anything changes.
+page-same-nobody = Allod can’t find any other companies.
+page-same-ask = Are these the same company?
 page-same-connected = Connected through Allod on { $day }.
-page-same-was-connected = Connected through Allod on { $day }, and disconnected since.
-page-same-typed = You noted it yourself.
-page-same-senders = It writes from { $senders }.
+page-same-was-connected = Connected through Allod on { $day }, but since disconnected.
+page-same-typed = You added it yourself.
+page-same-senders = It emails you from { $senders }.
 page-same-follows = If you say yes
-page-same-undo = Nothing is lent or sent now. You can part them again on the company’s page.
-page-same-do = Yes, they are one company
-page-same-not = No, keep them apart
+page-same-undo = Nothing is lent or sent now. You can separate them again on the company’s page.
+page-same-do = Yes, they’re the same
+page-same-not = No, keep them separate
 
 ## Newsletters.
 
-help-companies-unsubscribe = Leaves a company's newsletters, if its mail offers a way to do so
+help-companies-unsubscribe = Unsubscribes from a company's newsletters, if its emails offer a way to do so
 help-companies-unsubscribe-who = The company's name or its domain
 help-companies-unsubscribe-yes = Unsubscribes without asking
 unsubscribe-title = Newsletters
-unsubscribe-list = To stop the newsletters from { $sender }, Allod sends a request to the site { $host }.
-unsubscribe-learns = The site learns which subscription ends, and sees this computer’s internet address.
+unsubscribe-list = To stop newsletters from { $sender }, Allod will send a request to the website { $host }.
+unsubscribe-learns = The website will know which subscription is ending, and will see this computer’s IP address.
 unsubscribe-ask = Unsubscribe from { $name }?
 unsubscribe-do = Unsubscribe
-unsubscribe-done = { $name } took your request to unsubscribe. It may need two days. If Allod finds more advertising in your mail after that, Today tells you.
-unsubscribe-changed = Nothing was sent: a newer mail from { $name } names another site. Please look again.
-unsubscribe-not-offered = The mail from { $name } has no unsubscribe button that Allod can trust. You can object to its advertising by letter.
+unsubscribe-done = { $name } received your request to unsubscribe. It may take two days. If Allod finds more advertising in your emails after that, you’ll see it on the Today page.
+unsubscribe-changed = Nothing was sent: a newer email from { $name } points to a different website. Please check again.
+unsubscribe-not-offered = Emails from { $name } have no unsubscribe button that Allod can trust. You can object to its advertising by letter.
 unsubscribe-next-object = To write that letter: allod rights request "{ $who }" object
 unsubscribe-since = You unsubscribed from { $sender } on { $day }.
-unsubscribe-goes-on = { $name } still writes to you
-unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. A mail that looks like advertising came on { $last }.
+unsubscribe-goes-on = { $name } is still emailing you
+unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. An email that looks like advertising arrived on { $last }.
 unsubscribe-object = Object to its advertising
-unsubscribe-notice = A company still writes to you after you unsubscribed.
-node-not-unsubscribed = { $host } did not confirm that you are unsubscribed: { $fault ->
+unsubscribe-notice = A company is still emailing you after you unsubscribed.
+node-not-unsubscribed = { $host } didn't confirm that you are unsubscribed: { $fault ->
     [status] it refused the request.
-    [redirected] it points to another page, which Allod does not follow.
-    [not-allowed] it is not a public site, so Allod sent nothing.
+    [redirected] it redirects to another page, which Allod doesn't follow.
+    [not-allowed] it isn't a public site, so Allod sent nothing.
    *[other] it can't be reached.
  }
     .try = again later, or object by letter: allod rights request "{ $name }" object

@@ -3,8 +3,8 @@
 node-no-company = Aucune entreprise de votre liste ne s’appelle « { $name } ».
     .try = allod companies, ou allod companies add { $name }
 node-bad-company-detail = { $what ->
-    [name] Il faut un nom à cette entreprise, de 200 lettres au plus.
-    [thing] Dites ce qu’elle a en quelques mots, 200 lettres au plus.
+    [name] Il faut un nom à cette entreprise, de 200 caractères au plus.
+    [thing] Dites ce qu’elle a en quelques mots, 200 caractères au plus.
     [email] Ce n’est pas une adresse e-mail comme dpo@example.com.
     [web] Ce n’est pas une adresse web comme https://example.com/contact.
    *[other] Cette adresse est trop longue.
@@ -13,17 +13,17 @@ node-bad-company-detail = { $what ->
 node-company-connected = { $name } reste sur votre liste tant que votre relation dure.
     .try = allod forget { $name }
 node-several-companies = { $sort ->
-    [both] « { $name } » désigne deux entrées : { $other } est l’entreprise de votre liste, et { $peer } une relation du même nom. N’importe qui peut prendre un nom, et Allod les garde séparées.
+    [both] « { $name } » désigne deux entrées : { $other } est l’entreprise de votre liste, et { $peer } une relation du même nom. N’importe qui peut utiliser ce nom : Allod les garde séparées.
    *[other] « { $name } » désigne plusieurs entrées : { $fits }.
  }
     .try = tapez { $other } ou { $peer } à la place du nom. Si c’est la même entreprise : allod companies merge { $peer } { $other }
 node-same-company = C’est déjà une seule entreprise : { $name }.
     .try = allod companies
-node-merges-no-company = { $name } ne se présente pas comme une entreprise, et ne peut donc pas en rejoindre une.
+node-merges-no-company = { $name } ne se présente pas comme une entreprise : la fusion est donc impossible.
     .try = allod peers rename { $name } NOM
 node-not-merged = Vous n’avez rien corrigé sur { $name } : il n’y a rien à annuler.
     .try = allod companies corrections
-node-list-not-fetched = La liste n’est pas arrivée de { $from } : { $fault ->
+node-list-not-fetched = Impossible de télécharger la liste depuis { $from } : { $fault ->
     [status] le site ne la fournit pas.
     [redirected] le site renvoie vers un autre.
     [too-large] elle est trop grande.
@@ -41,7 +41,7 @@ companies-no-mail = Allod n’a trouvé aucun e-mail lisible dans { $name }.
 
 ## Output.
 
-companies-none = Allod ne connaît encore aucune de vos entreprises. Ajoutez un relevé bancaire ou vos e-mails : allod import FICHIER
+companies-none = Allod ne connaît encore aucune de vos entreprises. Importez un relevé bancaire ou vos e-mails : allod import FICHIER
 companies-nobody-has = Allod ne connaît aucune entreprise qui ait cette information.
 companies-added = { $name } est sur votre liste.
 companies-noted = Votre note sur { $name } est enregistrée.
@@ -68,7 +68,7 @@ companies-next-add = Pour en mettre une sur votre liste : allod companies add { 
 companies-next-ask = Pour lui demander ce qu’elle a sur vous : allod rights request { SHELL($who) } access
 companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod companies add { SHELL($who) } --email EMAIL
 companies-next-address = Pour dire où envoyer vos lettres : allod companies add { SHELL($who) } --email EMAIL
-companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut prendre un nom, et Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod companies add { SHELL($who) } --email EMAIL
+companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut utiliser ce nom : Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod companies add { SHELL($who) } --email EMAIL
 companies-next-country = La liste publique n’a d’adresse que pour certains pays. Pour dire où vous vivez : allod set contact/me/country=PAYS
 companies-namesake = Une autre entrée porte ce nom : pour celle-ci, tapez { $who }. Si c’est la même entreprise : allod companies merge { SHELL($who) } { $other }
 companies-merge-counts = Elles ne feront plus qu’une entreprise, appelée { $name }. Leurs paiements, e-mails et lettres compteront ensemble, y compris ceux à venir.
@@ -87,7 +87,7 @@ companies-by-salary = { $count } { $count ->
 companies-company = Entreprise
 companies-has = Elle a
 companies-may-have = Elle a peut-être
-companies-known-by = Connue par
+companies-known-by = Source
 companies-first = Première trace
 companies-last = Dernière trace
 companies-writes-from = Écrit depuis
@@ -124,7 +124,7 @@ import-how-mail =
     Reliez votre boîte mail, et passez les autres étapes. Sur la page, choisissez Relier une boîte mail. Dans un terminal : allod mail add ADRESSE
     Sinon, récupérez un fichier. Avec Gmail, ouvrez takeout.google.com. Ne cochez que Messagerie, et téléchargez l’archive quand elle est prête.
     Avec un autre fournisseur, passez par un logiciel de messagerie. Dans Thunderbird, prenez le fichier INBOX du dossier ImapMail de votre profil. Dans Apple Mail, choisissez Exporter la boîte aux lettres.
-    Ajoutez le fichier tel quel. Sa taille n’a pas d’importance.
+    Importez le fichier tel quel. Sa taille n’a pas d’importance.
 
 ## Help.
 
@@ -173,7 +173,7 @@ page-register-empty = La plupart des entreprises n’utilisent pas encore Allod
 page-register-empty-how = Elles ont quand même des informations sur vous. Vos e-mails et vos paiements montrent lesquelles, et Allod prépare les lettres auxquelles elles doivent répondre.
 page-register-find = Trouver les entreprises qui ont vos données
 page-register-find-others = En trouver d’autres dans vos e-mails et vos paiements
-page-register-add = Noter une entreprise sans Allod
+page-register-add = Ajouter une entreprise sans Allod
 page-register-due = doit répondre d’ici le <b>{ $day }</b>
 page-register-late = devait répondre au plus tard le <b>{ $day }</b>
 page-register-since = depuis <b>{ $month }</b>
@@ -192,13 +192,13 @@ page-register-one-noted = D’après vos notes, { $name } a { $count ->
    *[other] { $count } informations
  } sur vous
 page-register-one-unknown = { $name } a peut-être des informations sur vous
-page-register-one-lead = Cette entreprise n’est pas reliée par Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire, et elle doit répondre.
+page-register-one-lead = Cette entreprise n’est pas reliée par Allod : vous ne pouvez rien lui reprendre ici. Vous pouvez lui écrire au sujet de vos données, et le RGPD l’oblige à répondre.
 page-register-besides = Ce qu’elle a par ailleurs
 page-register-other-thing = Avec vos mots
 page-register-mails = { $count } { $count ->
     [one] e-mail
    *[other] e-mails
- } de { $sender }{ $bills ->
+ } de l’expéditeur { $sender }{ $bills ->
     [0] .
     [one] , dont un sur une facture ou une commande.
    *[other] , dont { $bills } sur des factures ou des commandes.
@@ -214,15 +214,15 @@ page-register-note = Noter une autre information
 page-register-note-what = Que sait { $name } de vous ?
 page-register-note-do = Noter
 page-register-write = Écrire à { $name }
-page-register-access = Qu’avez-vous sur moi ?
-page-register-access-how = Elle doit vous le dire, et cela ne vous coûte rien.
+page-register-access = Quelles données avez-vous sur moi ?
+page-register-access-how = Selon le RGPD, elle doit vous le dire, en principe gratuitement.
 page-register-rectify = Corrigez une information
 page-register-rectify-how = Une nouvelle adresse, par exemple.
 page-register-erase = Supprimez ce dont vous n’avez plus besoin
 page-register-erase-how = Elle garde ce qu’exigent votre contrat et la loi, comme les factures.
 page-register-other = Refuser sa publicité, résilier un contrat, ou autre chose
 page-register-where = Où envoyer votre lettre ?
-page-register-where-how = Une seule réponse suffit. Cherchez « données personnelles » en bas de son site.
+page-register-where-how = Une seule adresse suffit. Cherchez « données personnelles » en bas de son site.
 page-register-guessed = Allod l’a deviné. Vérifiez avant d’écrire.
 page-register-nowhere = Allod ne le sait pas encore.
 page-register-confirm = Confirmer ou corriger
@@ -233,7 +233,7 @@ page-register-hide-how = Ses paiements comptent toujours. Elle ne revient sur vo
 page-register-remove = La retirer de votre liste
 page-register-add-title = Quelle entreprise a des informations sur vous ?
 page-register-add-name = Son nom
-page-register-add-has = Qu’a-t-elle ?
+page-register-add-has = Quelles informations a-t-elle ?
 page-register-add-has-how = Une information par ligne. Si vous ne savez pas, laissez vide et demandez-le-lui.
 page-register-add-web = Un formulaire sur son site
 page-register-add-do = L’ajouter
@@ -262,15 +262,15 @@ page-having-sure = C’est certain
 page-having-maybe = C’est possible
 page-having-maybe-how = Rien ne le prouve. Ouvrez une entreprise pour dire oui ou non, ou pour le lui demander.
 page-find-title = Quelles entreprises ont vos données ?
-page-find-lead = Vos e-mails et vos paiements le savent. Allod y cherche, et rien ne quitte cet ordinateur.
+page-find-lead = Vos e-mails et vos paiements peuvent le révéler. Allod les parcourt, et rien ne quitte cet ordinateur.
 page-find-mail = Vos e-mails, dans un fichier
-page-find-only = Allod lit l’expéditeur, la date et l’objet. Jamais le message lui-même.
+page-find-only = Allod ne lit que les en-têtes, comme l’expéditeur, la date et l’objet. Jamais le message lui-même.
 page-find-how = Comment obtenir ce fichier
 page-find-payments = Allod cherche aussi dans { $count ->
     [one] le paiement qui est
    *[other] les { $count } paiements qui sont
  } déjà ici.
-page-find-no-payments = Ajouter aussi un relevé bancaire
+page-find-no-payments = Importer aussi un relevé bancaire
 page-find-do = Les trouver
 page-find-by-name = En chercher une par son nom
 page-find-no-mail = Allod n’a trouvé aucun e-mail dans ce fichier. Rien n’a changé.
@@ -281,8 +281,8 @@ page-found-companies = { $count ->
    *[other] { $count } entreprises vous connaissent
  }
 page-found-companies-lead = Vos e-mails et vos paiements le montrent. Aucune entreprise ne sait que vous avez cherché.
-page-found-paid = Vos paiements les montrent
-page-found-writing = C’est probable : elles ne font que vous écrire
+page-found-paid = Trouvées dans vos paiements
+page-found-writing = Probables : trouvées seulement dans vos e-mails
 page-found-untick = Décochez ce qui n’est pas une entreprise.
 page-found-keep = Garder ces entreprises
 page-found-keep-none = N’en garder aucune
@@ -308,7 +308,7 @@ page-directory-cnil = Cette liste compte peu d’entreprises françaises. La CNI
 page-directory-cnil-fetch = Télécharger la liste de la CNIL
 page-directory-cnil-newest = Mettre à jour la liste de la CNIL
 page-directory-lost = La liste publique des entreprises n’est plus là
-page-directory-lost-why = Une copie de vos données ne contient pas la liste publique. Les adresses que vous avez confirmées sont toujours là. Celles qu’Allod avait devinées reviendront quand vous téléchargerez de nouveau la liste.
+page-directory-lost-why = Une sauvegarde ne contient pas la liste publique. Les adresses que vous avez confirmées sont toujours là. Celles qu’Allod avait devinées reviendront quand vous téléchargerez de nouveau la liste.
 page-directory-by-hand = Elle n’y est pas ? Ajoutez-la à la main
 page-register-peer = { $name } (reliée par Allod)
 page-register-writes-most = Qui vous écrit le plus
@@ -334,13 +334,13 @@ page-register-unproven-by-bank = Elle l’a peut-être. Vos paiements ne le prou
 page-register-former = C’est l’information de l’époque. Vous l’avez changée depuis.
 page-register-country = Le pays où vous vivez
 page-register-country-why = La liste publique n’a d’adresse que pour certains pays, et Allod ne connaît pas le vôtre.
-page-register-country-link = Dire où vous vivez
+page-register-country-link = Indiquer votre pays
 page-having-earlier = { $count ->
     [one] 1 entreprise en a peut-être une ancienne version
    *[other] { $count } entreprises en ont peut-être une ancienne version
  }
 page-guess-check = Allod n’a aucune certitude. Vérifiez sur une facture ou sur le site de l’entreprise { $name } avant de choisir une adresse. D’ici là, Allod n’écrit aucune lettre contenant vos informations.
-page-guess-claims = <b>Plusieurs expéditeurs signent { $name } :</b> { $senders }. N’importe qui peut prendre un nom, et Allod n’en préfère aucun.
+page-guess-claims = <b>Plusieurs expéditeurs signent { $name } :</b> { $senders }. N’importe qui peut utiliser ce nom : Allod n’en préfère aucun.
 page-guess-listed = Une supposition, d’après « { $name } » dans la liste publique.
 page-guess-mail = Une supposition, d’après vos e-mails.
 page-guess-do = J’ai vérifié : écrire à cette adresse
@@ -363,7 +363,7 @@ page-same-nobody = Allod ne trouve aucune autre entreprise.
 page-same-ask = Est-ce bien la même entreprise ?
 page-same-connected = Reliée par Allod le { $day }.
 page-same-was-connected = Reliée par Allod le { $day }. Cette relation a pris fin.
-page-same-typed = Vous l’avez notée vous-même.
+page-same-typed = Vous l’avez ajoutée vous-même.
 page-same-senders = Elle écrit depuis { $senders }.
 page-same-follows = Si vous dites oui
 page-same-undo = Rien n’est prêté ni envoyé maintenant. Vous pourrez les séparer sur la page de l’entreprise.
@@ -377,12 +377,12 @@ help-companies-unsubscribe-who = Le nom de l’entreprise ou son domaine
 help-companies-unsubscribe-yes = Vous désabonne sans demander
 unsubscribe-title = Lettres d’information
 unsubscribe-list = Pour arrêter les lettres d’information envoyées par { $sender }, Allod adresse une demande au site { $host }.
-unsubscribe-learns = Le site apprend quel abonnement prend fin, et voit l’adresse Internet de cet ordinateur.
+unsubscribe-learns = Le site apprend quel abonnement prend fin, et voit l’adresse IP de cet ordinateur.
 unsubscribe-ask = Ne plus recevoir les lettres d’information envoyées par { $name } ?
 unsubscribe-do = Me désabonner
-unsubscribe-done = { $name } a reçu votre demande de désabonnement. Cela peut prendre deux jours. Si Allod trouve ensuite d’autres publicités dans vos e-mails, Aujourd’hui vous le dira.
-unsubscribe-changed = Rien n’a été envoyé : un e-mail plus récent envoyé par { $name } indique un autre site. Veuillez regarder à nouveau.
-unsubscribe-not-offered = Les e-mails envoyés par { $name } n’ont pas de bouton de désabonnement auquel Allod peut se fier. Vous pouvez vous opposer à sa publicité par lettre.
+unsubscribe-done = { $name } a reçu votre demande de désabonnement. Cela peut prendre deux jours. Si Allod trouve ensuite d’autres publicités dans vos e-mails, vous le verrez dans Aujourd’hui.
+unsubscribe-changed = Rien n’a été envoyé : un e-mail plus récent envoyé par { $name } indique un autre site. Veuillez vérifier à nouveau.
+unsubscribe-not-offered = Les e-mails envoyés par { $name } n’ont pas de bouton de désabonnement auquel Allod puisse se fier. Vous pouvez vous opposer à sa publicité par lettre.
 unsubscribe-next-object = Pour écrire cette lettre : allod rights request "{ $who }" object
 unsubscribe-since = Votre désabonnement chez { $sender } date du { $day }.
 unsubscribe-goes-on = { $name } vous écrit encore

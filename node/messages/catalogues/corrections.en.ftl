@@ -1,37 +1,37 @@
 ## Errors.
 
-node-no-correction = You made no correction with the id "{ $id }".
+node-no-correction = None of your corrections has the id "{ $id }".
     .try = allod companies corrections
-node-no-payment = No payment in your sums has the id "{ $id }".
+node-no-payment = No payment in your totals has the id "{ $id }".
     .try = allod list transaction
-node-no-category = Allod has no category "{ $name }". It has these: { $known }.
+node-no-category = Allod has no category "{ $name }". The categories are: { $known }.
     .try = allod companies set WHO --category groceries
-node-renames-to-a-peer = Another entry is called { $name }, and one of the two is a connection. A new name would join them, and send your requests there.
-    .try = choose another name, or if they are one company: allod companies merge { $who } { $name }
+node-renames-to-a-peer = Another entry is called { $name }, and one of the two is a connection. Renaming would merge them and send your requests there.
+    .try = choose another name, or if they're the same company: allod companies merge { $who } { $name }
 
 ## What was corrected, for the terminal and the page.
 
-corrections-did-merge = { $name } and { $value } are one company.
+corrections-did-merge = { $name } and { $value } are the same company.
 corrections-did-rename = { $name } is now called { $value }.
-corrections-did-category = Your payments to { $name } count as { $value }, also those to come.
-corrections-did-own = { $name } is your own account. What goes there is no spending, and what comes from there is no income.
+corrections-did-category = Your payments to { $name } count as { $value }, including future ones.
+corrections-did-own = { $name } is your own account. Money sent to it isn’t spending, and money from it isn’t income.
 corrections-did-payment = One payment{ $named ->
     [0] {""}
    *[other] {" "}({ $name })
  } counts as “{ $value }”.
 corrections-did-contract = { $name } is a contract.
-corrections-did-no_contract = { $name } is no contract.
-corrections-did-no_contract_at = The regular payment of { $value } to { $name } is no contract.
-corrections-did-no_company = { $name } is off your list of companies.
-corrections-did-leave = Allod no longer asks about { $name }.
+corrections-did-no_contract = { $name } isn’t a contract.
+corrections-did-no_contract_at = The regular payment of { $value } to { $name } isn’t a contract.
+corrections-did-no_company = { $name } has been removed from your list of companies.
+corrections-did-leave = Allod will no longer ask about { $name }.
 corrections-undone = { $count ->
-    [one] The correction is undone.
-   *[other] The { $count } corrections are undone.
+    [one] The correction has been undone.
+   *[other] The { $count } corrections have been undone.
  }
-corrections-none = You have corrected nothing yet.
+corrections-none = You haven’t made any corrections yet.
 corrections-next-undo = To undo it: allod companies undo { SHELL($id) }
 corrections-id = Id
-corrections-day = Day
+corrections-day = Made on
 corrections-what = Correction
 corrections-category = Category
 corrections-guess = { $category } (a guess)
@@ -40,51 +40,51 @@ corrections-own = My own account
 
 ## Help.
 
-help-companies-rename = Gives a company or a payee another name, for past and later payments, mail and letters
-help-companies-rename-who = A company, or anybody whom you paid
-help-companies-rename-name = The new name. If another company has it, the two become one
-help-companies-set = Says what your payments to somebody are, also those to come
-help-companies-set-who = A company, or anybody whom you paid
+help-companies-rename = Renames a company or payee, for past and future payments, emails and letters
+help-companies-rename-who = A company, or anyone you’ve paid
+help-companies-rename-name = The new name. If another company has it, the two are merged
+help-companies-set = Sets what your payments to someone count as, including future ones
+help-companies-set-who = A company, or anyone you’ve paid
 help-companies-set-category = groceries, restaurants, home and so on, or own for your own account
 help-companies-set-contract = Whether the payments are a contract
 help-companies-set-amount = With --contract no: only the regular payment of this amount, if there are several
-help-companies-corrections = Lists what you corrected, the newest first
+help-companies-corrections = Lists your corrections, newest first
 help-companies-undo = Undoes one correction
-help-companies-undo-id = Its id, as allod companies corrections shows it
+help-companies-undo-id = Its id, as shown by allod companies corrections
 
 ## The page.
 
 corrections-link = Correct
 corrections-choose = Choose a category
-corrections-category-of = Category of all payments to { $name }
-corrections-no-contract = This is no contract
+corrections-category-of = Category for all payments to { $name }
+corrections-no-contract = Not a contract
 corrections-is-contract = This is a contract
 corrections-undo = Undo
-corrections-unchanged = You chose nothing new, so nothing has changed.
+corrections-unchanged = You didn’t choose anything new, so nothing has changed.
 corrections-title = Your corrections
-corrections-lead = They win over Allod’s guesses, also in the files that you bring in later.
+corrections-lead = These override Allod’s guesses, including in files you import later.
 corrections-back = Back
 corrections-one-title = Correct { $name }
-corrections-one-lead = What you say here counts for past and later payments, mail and letters. You can undo it.
+corrections-one-lead = Your changes apply to past and future payments, emails and letters. You can undo them.
 corrections-more = Rename it, or correct something else
 corrections-name = Name
 corrections-rename = Rename
 corrections-contract = Contract
-corrections-contract-guessed = Allod guesses that this is a contract.
-corrections-contract-said = You said that this is a contract.
-corrections-contract-none = Allod does not count this as a contract.
+corrections-contract-guessed = Allod thinks this is a contract.
+corrections-contract-said = You said this is a contract.
+corrections-contract-none = Allod doesn’t count this as a contract.
 corrections-contract-price = A regular payment of { $amount }
 corrections-company = Company
-corrections-listed = It is on your list of companies.
-corrections-not-listed = It is not on your list of companies.
-corrections-no-company = This is no company
-corrections-is-company = Put it on your list
+corrections-listed = It’s on your list of companies.
+corrections-not-listed = It isn’t on your list of companies.
+corrections-no-company = Not a company
+corrections-is-company = Add to your list
 corrections-payee = Paid to
 corrections-payer = Paid by
-corrections-payment-category = Category of this payment
-corrections-credit = What this money is
+corrections-payment-category = Category for this payment
+corrections-credit = Type of incoming payment
 corrections-refund = Refund: { $category }
-corrections-refund-of = A refund of
+corrections-refund-of = A refund for
 corrections-from-own = From my own account
 corrections-for-all = Save for all its payments
 corrections-for-one = Only for this payment
@@ -98,19 +98,19 @@ corrections-unknown-share = { $share ->
        *[other] them
      }.
    *[other] Allod has no category for { $count ->
-        [one] it, and it makes
-       *[other] them, and they make
+        [one] it, and it makes up
+       *[other] them, and they make up
      } { $share }% of your spending.
  }
-corrections-unknown-do = Say what they are
-corrections-unknown-lead = Your answers also count for later payments. Skip those that you don’t know.
+corrections-unknown-do = Choose categories
+corrections-unknown-lead = Your choices also apply to future payments. Skip any you’re not sure about.
 corrections-unknown-paid = { $count ->
     [one] One payment of { $amount }, on { $day }
-   *[other] { $count } payments, { $amount } in all, the last on { $day }
+   *[other] { $count } payments, { $amount } in total, the latest on { $day }
  }
-corrections-unknown-leave = Leave it, and don’t ask again
+corrections-unknown-leave = Skip and don’t ask again
 corrections-unknown-saved = { $count ->
-    [one] Your answer is saved.
-   *[other] Your { $count } answers are saved.
+    [one] Your choice is saved.
+   *[other] Your { $count } choices are saved.
  }
-corrections-unknown-none = Allod has no question about your payees
+corrections-unknown-none = Allod has no questions about your payees

@@ -4,9 +4,9 @@ node-no-correction = Aucune de vos corrections n’a l’identifiant « { $id } 
     .try = allod companies corrections
 node-no-payment = Aucun paiement de vos totaux n’a l’identifiant « { $id } ».
     .try = allod list transaction
-node-no-category = Allod n’a pas de catégorie « { $name } ». Il a celles-ci : { $known }.
+node-no-category = Allod n’a pas de catégorie « { $name } ». Voici les catégories : { $known }.
     .try = allod companies set QUI --category groceries
-node-renames-to-a-peer = Une autre entrée s’appelle { $name }, et l’une des deux est une relation. Ce nom les réunirait, et vos demandes partiraient là.
+node-renames-to-a-peer = Une autre entrée s’appelle { $name }, et l’une des deux est une relation. Ce nom les réunirait, et vos demandes iraient à cette relation.
     .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod companies merge { $who } { $name }
 
 ## Ce qui a été corrigé, pour le terminal et la page.
@@ -31,7 +31,7 @@ corrections-undone = { $count ->
 corrections-none = Vous n’avez encore rien corrigé.
 corrections-next-undo = Pour l’annuler : allod companies undo { SHELL($id) }
 corrections-id = Identifiant
-corrections-day = Jour
+corrections-day = Faite le
 corrections-what = Correction
 corrections-category = Catégorie
 corrections-guess = { $category } (supposition)
@@ -57,12 +57,12 @@ help-companies-undo-id = Son identifiant, tel que l’affiche allod companies co
 corrections-link = Corriger
 corrections-choose = Choisir une catégorie
 corrections-category-of = Catégorie de tous les paiements à { $name }
-corrections-no-contract = Ce n’est pas un contrat
+corrections-no-contract = Pas un contrat
 corrections-is-contract = C’est un contrat
 corrections-undo = Annuler
 corrections-unchanged = Vous n’avez rien choisi de nouveau, rien n’a donc changé.
 corrections-title = Vos corrections
-corrections-lead = Elles l’emportent sur les suppositions d’Allod, y compris dans les fichiers que vous ajouterez.
+corrections-lead = Elles l’emportent sur les suppositions d’Allod, y compris dans les fichiers que vous importerez.
 corrections-back = Retour
 corrections-one-title = Corriger { $name }
 corrections-one-lead = Ce que vous dites ici vaut pour les paiements, e-mails et lettres passés et à venir. Vous pourrez l’annuler.
@@ -77,7 +77,7 @@ corrections-contract-price = Un paiement régulier de { $amount }
 corrections-company = Entreprise
 corrections-listed = Ce nom est sur votre liste d’entreprises.
 corrections-not-listed = Ce nom n’est pas sur votre liste d’entreprises.
-corrections-no-company = Ce n’est pas une entreprise
+corrections-no-company = Pas une entreprise
 corrections-is-company = Le mettre sur votre liste
 corrections-payee = Payé à
 corrections-payer = Payé par
@@ -102,15 +102,15 @@ corrections-unknown-share = { $share ->
        *[other] eux, et ils représentent
      } { $share } % de vos dépenses.
  }
-corrections-unknown-do = Dire ce que c’est
-corrections-unknown-lead = Vos réponses valent aussi pour les prochains paiements. Passez ceux que vous ne reconnaissez pas.
+corrections-unknown-do = Choisir les catégories
+corrections-unknown-lead = Vos choix valent aussi pour les prochains paiements. Passez ceux que vous ne reconnaissez pas.
 corrections-unknown-paid = { $count ->
     [one] Un paiement de { $amount }, le { $day }
    *[other] { $count } paiements, { $amount } en tout, le dernier le { $day }
  }
-corrections-unknown-leave = Laisser, et ne plus demander
+corrections-unknown-leave = Passer et ne plus demander
 corrections-unknown-saved = { $count ->
-    [one] Votre réponse est enregistrée.
-   *[other] Vos { $count } réponses sont enregistrées.
+    [one] Votre choix est enregistré.
+   *[other] Vos { $count } choix sont enregistrés.
  }
 corrections-unknown-none = Allod n’a pas de question sur vos bénéficiaires

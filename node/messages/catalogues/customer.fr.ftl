@@ -14,14 +14,14 @@ page-serve-requests = Ses demandes
 page-serve-their-terms = Ses conditions
 page-serve-lends = Ce qui vous est prêté
 page-serve-no-end = jusqu’à sa reprise
-page-serve-mode-follow = Les changements vous arrivent tout seuls.
+page-serve-mode-follow = Les changements vous parviennent automatiquement.
 page-serve-mode-once = Tel que c’était le jour du prêt.
 page-serve-mode-reference = Vous n’en avez pas de copie : c’est lu chaque fois sur son ordinateur.
-page-serve-unheard = Illisible tant que l’ordinateur de { $peer } n’est pas revenu en ligne.
+page-serve-unheard = Impossible à lire avant que l’ordinateur utilisé par { $peer } soit de nouveau en ligne.
 page-serve-show-for = Pour le voir, dites à quoi cela vous sert
 page-serve-show-why = Quelques mots, si vous voulez
 page-serve-show-counts = L’afficher compte pour une utilisation. { $peer } la voit, avec l’usage choisi et ces mots.
-page-serve-show = Afficher, pour une utilisation
+page-serve-show = Afficher (compte pour une utilisation)
 page-serve-values = Ce que vous prête { $peer }
 page-serve-values-only = À n’utiliser que pour ceci : <b>{ $purpose }</b>.
 page-serve-values-none = Rien n’est lisible pour cet usage en ce moment. Aucune utilisation n’a été comptée.
@@ -35,7 +35,7 @@ page-serve-given-back = Vous l’avez rendu.
 page-serve-expired = Le prêt est arrivé à son terme.
 page-serve-dropped = Allod n’en a plus de copie, et le dit au client.
 page-serve-dropping = Vous ne devez plus vous en servir. Allod n’a pas encore confirmé au client la suppression des copies.
-page-serve-waits = <b>En attente de { $systems }.</b> Allod n’a plus sa propre copie. { $peer } ne l’apprendra que lorsque { $count ->
+page-serve-waits = <b>En attente : { $systems }.</b> Allod n’a plus sa propre copie. { $peer } ne l’apprendra que lorsque { $count ->
         [one] ce logiciel n’aura plus la sienne.
        *[other] ces logiciels n’auront plus les leurs.
     }
@@ -51,7 +51,7 @@ page-serve-records = Vos fiches à son sujet
 page-serve-records-more = Il y en a plus que ces { $count }. Les autres sont dans <a href="/data">vos fiches</a>.
 page-serve-given = remis au client
 page-serve-gives = Ce que vous lui donnez ou prêtez
-page-serve-gift = Donné pour de bon. Les ajouts et les changements concernés lui arrivent tout seuls.
+page-serve-gift = Donné définitivement. Les ajouts et les changements concernés lui parviennent automatiquement.
 page-serve-loan = Prêté. Vous pouvez le reprendre.
 page-serve-refused = Ce client n’en veut plus.
 page-serve-stop = Arrêter
@@ -82,8 +82,8 @@ page-serve-end-records = Vos propres fiches sur { $peer } restent. Cette personn
 
 page-serve-ask = Demander quelque chose
 page-serve-ask-title = Demander quelque chose à { $peer }
-page-serve-ask-sent = { $peer } a reçu votre demande. Rien ne vous arrive sans son oui.
-page-serve-ask-queued = { $peer } recevra votre demande une fois joignable.
+page-serve-ask-sent = { $peer } a reçu votre demande d’informations. Vous ne recevrez rien sans son accord.
+page-serve-ask-queued = { $peer } recevra votre demande d’informations une fois joignable.
 page-serve-all = Demander à tous vos clients
 page-serve-all-count = Voir combien la recevraient
 page-serve-all-confirm = { $count ->
@@ -91,14 +91,14 @@ page-serve-all-confirm = { $count ->
         [one] Le demander à un client ?
        *[other] Le demander à { $count } clients ?
     }
-page-serve-all-then = Chacun décide pour soi. Qui a déjà dit non, ou a repris ces informations, reçoit de nouveau la demande. Vous ne pourrez la retirer que client par client.
+page-serve-all-then = Chacun décide pour soi. Les clients qui ont déjà dit non, ou repris ces informations, recevront de nouveau la demande. Vous ne pourrez la retirer que client par client.
 page-serve-all-send = { $count ->
         [one] L’envoyer à un client
        *[other] L’envoyer à { $count } clients
     }
 page-serve-all-last = Votre demande du { $day }
-page-serve-all-running = Demandes parties jusqu’ici : { $count }. Vous pouvez quitter cette page : Allod continue, même après un redémarrage.
-page-serve-all-stopped = Le disque était plein, et Allod s’est arrêté. Demandes parties jusque-là : { $count }. Faites de la place, puis renvoyez la même demande : personne ne la reçoit deux fois.
+page-serve-all-running = Demandes envoyées jusqu’ici : { $count }. Vous pouvez quitter cette page : Allod continue, même après un redémarrage.
+page-serve-all-stopped = Le disque était plein, et Allod s’est arrêté. Demandes envoyées jusque-là : { $count }. Faites de la place, puis renvoyez la même demande : personne ne la reçoit deux fois.
 
 page-kind-invoice = Factures
 page-label-invoice-number = Numéro de facture
@@ -109,13 +109,13 @@ page-label-invoice-text = Objet
 page-serve-invoice = Remettre une facture
 page-serve-invoice-title = Remettre une facture à { $peer }
 page-serve-invoice-text = Ce qui a été acheté, et comment payer. C’est facultatif.
-page-serve-invoice-keeps = { $peer } garde la facture pour de bon. Ses modifications, et les autres factures que vous classerez à son nom, pourront aussi lui parvenir.
+page-serve-invoice-keeps = { $peer } garde la facture définitivement. Ses modifications, et les autres factures que vous classerez à son nom, pourront aussi lui parvenir.
 page-serve-invoice-do = Remettre la facture
 page-serve-invoice-bad-number = Saisissez le numéro de la facture, en 40 caractères au plus.
 page-serve-invoice-bad-date = Choisissez la date de la facture.
 page-serve-invoice-bad-total = Écrivez le total en chiffres, par exemple 12,50.
 page-serve-invoice-bad-currency = Écrivez la devise en trois lettres, par exemple EUR.
-page-serve-invoice-exists = Vous avez déjà une facture { $number }. Rien n’a changé, et rien n’est parti.
+page-serve-invoice-exists = Vous avez déjà une facture { $number }. Rien n’a changé, et rien n’a été envoyé.
 page-serve-invoice-given = { $peer } a reçu la facture { $number }.
 page-serve-invoice-queued = La facture { $number } est enregistrée. { $peer } la recevra une fois joignable.
 
@@ -164,10 +164,10 @@ page-serve-leak-queued = { $count ->
         [one] Une personne le recevra une fois joignable. Prévenez-la aussi autrement.
        *[other] { $count } personnes le recevront une fois joignables. Prévenez-les aussi autrement.
     }
-page-serve-leak-untold = Impossible de l’envoyer à { $peers }, dont la version d’Allod est trop ancienne. Prévenez autrement.
+page-serve-leak-untold = Impossible de l’envoyer à { $peers }, dont la version d’Allod est trop ancienne. Utilisez un autre moyen.
 
-page-serve-site = Prouver votre site web
-page-serve-site-lead = N’importe qui peut prendre le nom de votre entreprise. Grâce à un petit fichier sur votre site, vos clients lisent que ce site confirme qui vous êtes.
+page-serve-site = Faire vérifier votre site web
+page-serve-site-lead = N’importe qui peut prendre le nom de votre entreprise. Grâce à un petit fichier sur votre site, vos clients voient que ce site confirme qui vous êtes.
 page-serve-site-name = Votre site web
 page-serve-site-name-how = Par exemple boutique.example. Vous devez pouvoir y déposer un fichier.
 page-serve-site-warns = Tant que le fichier manque sur le site indiqué, vos clients peuvent voir un avertissement.
@@ -178,12 +178,12 @@ page-serve-site-put = Déposez-le sur votre site, exactement à cette adresse
 page-serve-site-put-how = La personne qui s’occupe de votre site saura le faire. Le fichier ne contient aucun secret. Il doit y rester, et l’adresse ne doit pas renvoyer vers une autre.
 page-serve-site-check = Vérifiez qu’il est en place
 page-serve-site-check-do = Vérifier maintenant
-page-serve-site-proven = { $site } confirme qui vous êtes. Vos clients le liront dès que leur Allod l’aura vérifié aussi.
+page-serve-site-proven = { $site } confirme qui vous êtes. Vos clients le verront dès que leur Allod l’aura vérifié aussi.
 page-serve-site-denied = { $site } ne confirme pas encore qui vous êtes : le fichier manque, ou ce n’est pas le bon.
 page-serve-site-unchecked = { $site } n’a pas répondu en HTTPS. Relisez le nom, puis vérifiez à nouveau plus tard.
 page-serve-site-other = Indiquer un autre site
 page-serve-site-remove = Retirer la preuve
-page-serve-site-remove-what = Vos clients verront un avertissement jusqu’à ce que vous prouviez de nouveau un site.
+page-serve-site-remove-what = Vos clients verront un avertissement jusqu’à ce que vous fassiez de nouveau vérifier un site.
 
 # Ce qu’une personne fait depuis l’écran d’une entreprise.
 
@@ -195,7 +195,7 @@ page-lend-title = Que prêtez-vous à { $peer } ?
 page-lend-purpose = Cela ne doit servir que { $purpose }.
 page-lend-has = Pour cet usage, l’entreprise a déjà { $things }.
 page-lend-nothing = Il n’y a rien d’autre à prêter. Complétez vos coordonnées.
-page-lend-tick = Cochez ce qui peut partir. Seul ce qui est <mark>surligné</mark> part.
+page-lend-tick = Cochez ce que vous prêtez. Seul ce qui est <mark>surligné</mark> est envoyé.
 page-lend-nothing-ticked = Rien n’était coché, donc rien n’a été prêté.
 page-lend-done = Vous avez prêté { $things } à { $peer }.
 page-lend-queued = Vous avez prêté { $things } à { $peer }. Cela partira dès que l’entreprise sera joignable.

@@ -25,7 +25,7 @@ customer-list-numbered = { $count ->
 help-customer-list = Pour une entreprise : liste les contacts qui ne sont rattachés à aucun client
 help-customer-list-linked = Liste ceux qui sont rattachés
 help-customer-list-link = Rattache chaque fiche au client qui a son numéro de client
-help-import-number = Pour une entreprise : la colonne de vos numéros de client. Les lignes sont rattachées aux clients qui les ont, et les autres sont ajoutées sans client
+help-import-number = Pour une entreprise : la colonne de vos numéros de client. Les lignes sont rattachées aux clients qui les ont, et les autres sont importées sans client
 
 ## The page.
 
@@ -36,8 +36,8 @@ customer-list-title = { $count ->
  }
 customer-list-empty = Vous n’avez pas encore de fichier clients
 customer-list-lead = Quand un client demande à voir ou à supprimer ses données, Allod le fait pour les lignes qui lui sont rattachées.
-customer-list-bring = Ajouter un fichier
-customer-list-later = Des clients se sont reliés, ou ont reçu leur numéro, depuis que vous avez ajouté le fichier ?
+customer-list-bring = Importer un fichier
+customer-list-later = Des clients se sont reliés, ou ont reçu leur numéro, depuis que vous avez importé le fichier ?
 customer-list-link-all = Tout rattacher par numéro de client
 customer-list-search = Chercher dans vos fiches
 customer-list-search-for = Nom ou numéro
@@ -55,12 +55,12 @@ customer-list-own-name = Cette personne a choisi ce nom, et chacun peut choisir 
 customer-list-link-what = Elle pourra alors demander toute cette fiche, avec ses anciennes valeurs, ou vous demander de la supprimer. Si vous lui donnez toutes les fiches de ce type, elle la reçoit dès maintenant.
 customer-list-linked-one = La fiche est rattachée.
 customer-list-unlink = Détacher
-customer-list-unlink-what = Les réponses laisseront cette fiche de côté. Ce que vous avez donné pour de bon reste au client. Si son numéro de client est faux, changez-le aussi, sinon elle vous sera proposée de nouveau.
+customer-list-unlink-what = Les réponses laisseront cette fiche de côté. Ce que vous avez donné définitivement reste au client. Si son numéro de client est faux, changez-le aussi, sinon elle vous sera proposée de nouveau.
 customer-list-unlink-do = Détacher la fiche
 customer-list-unlinked-one = La fiche n’est plus rattachée.
-customer-list-ask = Quelle colonne de { $file } contient le numéro de client ?
+customer-list-ask = Quelle colonne du fichier { $file } contient le numéro de client ?
 customer-list-ask-lead = Chaque ligne est rattachée au client relié à qui vous avez donné ce numéro. Choisissez une colonne que vous remplissez, jamais une colonne saisie par les clients.
 customer-list-ask-none = Il n’y a pas de numéro de client
 customer-list-ask-none-how = Vous pourrez rattacher ses lignes une à une.
-customer-list-ask-do = Ajouter le fichier
+customer-list-ask-do = Importer le fichier
 customer-list-see = Voir le fichier clients

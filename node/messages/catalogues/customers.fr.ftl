@@ -41,7 +41,7 @@ customers-found = { $count ->
         [one] Un client avec « { $words } »
        *[other] { $count } clients avec « { $words } »
     }
-customers-none-how = Posez votre code sur le comptoir ou mettez-le dans un courrier. Qui le scanne apparaît ici.
+customers-none-how = Posez votre code sur le comptoir ou mettez-le dans un courrier. Toute personne qui le scanne apparaît ici.
 customers-search = Nom, numéro ou ville
 customers-purpose = Voir ce qui est prêté pour
 customers-no-purpose = Ne montrer aucune valeur
@@ -66,20 +66,20 @@ customers-did-changed = a modifié : { $things }
 customers-did-removed = a retiré : { $things }
 customers-did-took-back = a repris : { $things }
 customers-did-left = n’a plus de lien avec vous
-customers-deeds = Ce que vos clients ont fait
-customers-deeds-kept = Les 200 derniers faits. Plusieurs faits semblables d’un même client peuvent tenir en une ligne.
+customers-deeds = Activité des clients
+customers-deeds-kept = Les 200 derniers événements. Plusieurs événements semblables d’un même client peuvent tenir en une ligne.
 customers-deeds-more = Voir les précédents
 
 customers-today = { $count ->
-        [0] Rien ne vous attend.
-        [one] Une chose vous attend.
-       *[other] { $count } choses vous attendent.
+        [0] Rien ne demande votre attention.
+        [one] Un point demande votre attention.
+       *[other] { $count } points demandent votre attention.
     }
 customers-welcome = Bienvenue, { $name }. Reliez vos premiers clients.
 customers-welcome-lead = Ils vous prêtent ce dont vous avez besoin et le tiennent à jour. Laissez cet ordinateur allumé pour qu’ils puissent le joindre.
 customers-way-code = Créer le code du comptoir
-customers-way-code-how = Imprimez-le pour le comptoir ou un courrier. Qui le scanne se relie à vous et reçoit votre demande.
-customers-way-list = Ajouter votre fichier clients
+customers-way-code-how = Imprimez-le pour le comptoir ou un courrier. Toute personne qui le scanne se relie à vous et reçoit votre demande d’informations.
+customers-way-list = Importer votre fichier clients
 customers-way-list-how = Il reste sur cet ordinateur. Vous rattachez ses lignes aux clients qui se relient.
 customers-counts = { $count ->
         [0] Aucun client n’est relié.
@@ -91,7 +91,7 @@ customers-counts = { $count ->
        *[other] { $lending } vous prêtent quelque chose.
     }
 customers-see = Voir vos clients
-customers-unreachable = Seul cet ordinateur peut joindre votre Allod : aucun client ne peut se relier d’ailleurs. Vérifiez son réseau.
+customers-unreachable = Seul cet ordinateur peut joindre votre Allod : aucun client ne peut se relier depuis un autre appareil. Vérifiez son réseau.
 customers-request = { $who } attend votre réponse
 customers-request-due = Une demande sur ses données. Répondez d’ici le { $day }.
 customers-request-late = Une demande sur ses données. Il fallait répondre au plus tard le { $day }.
@@ -112,14 +112,14 @@ customers-held-why = Allod n’a plus sa propre copie et attend { $since } la co
 customers-held-notice = Un de vos logiciels n’a pas confirmé une suppression
 customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confirmation qu’ils attendent.
 
-downloads-too-many = Vous avez déjà { $most } téléchargements dont le fichier existe encore, et ne pouvez pas en faire d’autres.
+downloads-too-many = Vous avez déjà { $most } téléchargements dont vous n’avez pas confirmé la suppression, et ne pouvez pas en faire d’autres.
     .try = allod downloads
 downloads-nobody = Aucun client ne correspond : il n’y a rien à télécharger.
     .try = allod customers
 downloads-written-values = { $file } contient { $count ->
         [one] un client, qui en sera informé
        *[other] { $count } clients, qui en seront informés
-    }. Après une reprise, « allod downloads » nomme le fichier à supprimer.
+    }. Après une reprise, « allod downloads » indique le fichier à supprimer.
 downloads-written-names = { $file } contient { $count ->
         [one] un client
        *[other] { $count } clients
@@ -131,8 +131,8 @@ downloads-column-file = Fichier
 downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
 downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
 downloads-form = Télécharger pour un tableur
-downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure lit que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
-downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui nomme le fichier à supprimer.
+downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure verra que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
+downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui indique le fichier à supprimer.
 downloads-form-do = { $count ->
         [one] Télécharger ce client (CSV)
        *[other] Télécharger ces { $count } clients (CSV)
@@ -154,10 +154,10 @@ downloads-holds = { $count ->
 downloads-no-values = Aucune valeur prêtée.
 downloads-due = Supprimez-le.
 downloads-delete = Supprimez le fichier { $file }
-downloads-why = Vous l’avez téléchargé le { $day }. Il contient des données que vous ne pouvez plus garder, concernant { $people }. Supprimez aussi ses copies et ses impressions.
+downloads-why = Vous l’avez téléchargé le { $day }. Il contient des données que vous n’avez plus le droit de garder, concernant { $people }. Supprimez aussi ses copies et ses impressions.
 downloads-say-gone = Le fichier n’existe plus
 downloads-notice = Supprimez un fichier que vous avez téléchargé
-downloads-notice-why = Il contient des données d’un client que vous ne pouvez plus garder.
+downloads-notice-why = Il contient des données client que vous n’avez plus le droit de garder.
 
 ## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
 
@@ -172,12 +172,12 @@ watching-shards-missing = Les clients { $count ->
         [one] de la partition
        *[other] des partitions
     } { $shards } n’ont peut-être pas été prévenus, faute de réponse. Il vous reste à les prévenir.
-    .try = relancez la même commande quand toutes les partitions répondent ; qui a encore le signalement ouvert ne le reçoit pas deux fois
+    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui ont encore le signalement ouvert ne le recevront pas deux fois
 ask-everybody-shards-missing = Les clients { $count ->
         [one] de la partition
        *[other] des partitions
     } { $shards } n’ont peut-être pas reçu la demande, faute de réponse.
-    .try = relancez la même commande quand toutes les partitions répondent ; qui prête déjà ou a encore la demande ne la reçoit pas deux fois
+    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui prêtent déjà ou ont encore la demande ne la recevront pas deux fois
 page-shards-missing = Certains clients ne peuvent pas être affichés pour l’instant. Ils manquent ici dans les listes et les totaux.
 page-shards-operator = Si cela dure, dites à la personne qui s’occupe de votre Allod que { $count ->
         [0] la base de données ne répond pas.
@@ -191,12 +191,12 @@ page-shards-away-unsure = Si vous faisiez un changement, il a peut-être été e
 page-shards-groups = Groupes de clients
 page-shards-group = Groupe { $shard }
 page-shards-records = Vos clients sont répartis en plusieurs groupes, qui ont chacun leurs fiches. Voici celles du groupe { $shard }.
-page-shards-list = Vos clients sont répartis en plusieurs groupes, qui ont chacun leur liste. Voici celle du groupe { $shard }. Ses lignes ne peuvent être associées qu’aux clients de ce groupe.
-page-shards-import = Ce que vous ajoutez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être associé qu’à eux. Pour un autre groupe, ajoutez-le sur l’ordinateur de ce groupe.
-page-shards-asks = Vous ne voyez ici que ce que demandent les clients du groupe { $shard }. Aujourd’hui compte tous les groupes.
+page-shards-list = Vos clients sont répartis en plusieurs groupes, qui ont chacun leur liste. Voici celle du groupe { $shard }. Ses lignes ne peuvent être rattachées qu’aux clients de ce groupe.
+page-shards-import = Ce que vous importez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être rattaché qu’à eux. Pour un autre groupe, importez-le sur l’ordinateur de ce groupe.
+page-shards-asks = Vous ne voyez ici que ce que demandent les clients du groupe { $shard }. La page Aujourd’hui compte tous les groupes.
 page-shards-copy = Ceci ne couvre que le groupe { $shard } de vos clients. Pour chaque autre groupe, faites de même sur son ordinateur.
-page-shards-request = Cette personne est dans le groupe { $shard }, et Allod n’a regardé que les fiches de ce groupe. Si vous avez ajouté des fiches sur elle dans un autre groupe, occupez-vous-en vous-même.
+page-shards-request = Cette personne est dans le groupe { $shard }, et Allod n’a regardé que les fiches de ce groupe. Si vous avez importé des fiches sur elle dans un autre groupe, occupez-vous-en vous-même.
 page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour les inclure, refaites-la quand tous peuvent être affichés.
 page-shards-leak-title = Certains clients ne sont pas encore prévenus
-page-shards-leak-again = Ils sont injoignables pour l’instant, et Allod ne réessaie pas tout seul. Gardez cet écran ouvert, et renvoyez le signalement. Qui l’a encore ouvert ne le reçoit pas deux fois.
+page-shards-leak-again = Ils sont injoignables pour l’instant, et Allod ne réessaie pas automatiquement. Gardez cet écran ouvert, et renvoyez le signalement. Ceux qui l’ont encore ouvert ne le recevront pas deux fois.
 page-shards-leak-do = Le renvoyer

@@ -1,58 +1,58 @@
 ## Errors.
 
 node-backup-folder = { $why ->
-        [missing] No copy can be saved: the folder { $folder } is not there.
-        [full] No copy can be saved: there is not enough space in { $folder }.
-        [forbidden] No copy can be saved: Allod may not write in { $folder }.
+        [missing] Backups can’t be saved: the folder { $folder } can’t be found.
+        [full] Backups can’t be saved: there isn’t enough space in { $folder }.
+        [forbidden] Backups can’t be saved: Allod doesn’t have permission to write to { $folder }.
         [inside] { $folder } is inside Allod’s own folder, and would be lost with it.
-       *[failed] The last copy could not be saved in { $folder }.
+       *[failed] The last backup couldn’t be saved in { $folder }.
     }
-    .try = a folder that exists, best on another disk
+    .try = an existing folder, ideally on another disk
 
 ## Output.
 
-backups-none = No copies are saved by themselves. To begin, type: allod backups set FOLDER
-backups-daily = Allod saves a copy to { $folder } each day that it is open, and keeps each for { $days ->
+backups-none = Automatic backups are off. To turn them on, type: allod backups set FOLDER
+backups-daily = Allod saves a backup to { $folder } every day it’s unlocked, and keeps each one for up to { $days ->
         [one] one day
        *[other] { $days } days
-    }. The newest always stays.
-backups-same-disk = That folder is on the same disk as your data. If the disk breaks, the copies are lost too.
-backups-stopped = No more copies are saved by themselves. Those in the folder stay until you remove them.
-backups-hold = Your daily copies may still hold it until { $day }. Allod removes them after that, once it has saved a newer one.
-backups-restored = Since your data was restored, no copies are saved by themselves. Choose a folder again. The earlier copies in { $folder } stay until you remove them.
-backups-lent = A copy also holds what customers lend you, and keeps it after they take it back. Keep copies for a few days only.
+    }. The latest is always kept.
+backups-same-disk = That folder is on the same disk as your data. If the disk fails, you’ll lose the backups too.
+backups-stopped = Automatic backups have stopped. Existing backups stay in the folder until you remove them.
+backups-hold = Your daily backups may still contain it until { $day }. Allod removes them after that, once it has saved a newer one.
+backups-restored = Automatic backups have been off since your data was restored. Choose a folder again. Earlier backups in { $folder } stay until you remove them.
+backups-lent = Backups also contain what customers lend you, even after they take it back. Only keep backups for a few days.
 backups-column-file = File
 backups-column-at = Saved
 backups-column-until = Kept until
 
-doctor-backup-none = no backup has been made on this computer, and your 24 words alone restore nothing
+doctor-backup-none = no backup has been made on this computer, and your 24 words alone can’t restore your data
     .try = allod backups set FOLDER
-doctor-backup-old = The last backup is from { $at }. If this computer is lost, you lose everything added since then.
+doctor-backup-old = The last backup is from { $at }. If you lose this computer, you’ll lose everything added since then.
     .try = allod backups set FOLDER
 doctor-backup-recent = the last one is from { $at }
 
 ## The page.
 
 backups-first-title = Keep a backup too
-backups-first-why = Without a backup, the 24 words can’t bring your data back. Allod can save one every day.
-backups-first-which = Backup folder <span class="hint">Optional. Type its whole path. Best on another disk or a USB stick.</span>
+backups-first-why = Without a backup, your 24 words can’t restore your data. Allod can save one every day.
+backups-first-which = Backup folder <span class="hint">Optional. Enter the full path. Ideally on another disk or a USB stick.</span>
 backups-first-failed = Choose another backup folder in Settings.
-backups-today-none = No backup has been made on this computer. If it is lost, your 24 words alone won’t bring your data back.
-backups-today-old = Your last backup was { $day }. If this computer is lost, you lose everything added since then.
+backups-today-none = No backup has been made on this computer. If you lose it, your 24 words alone can’t restore your data.
+backups-today-old = Your last backup was { $day }. If you lose this computer, you’ll lose everything added since then.
 backups-today-link = Set up backups
-backups-page-offer = Allod can save a copy each day by itself, and keep the last { $days }.
+backups-page-offer = Allod can save a backup automatically every day and keep each one for up to { $days } days.
 backups-page-choose = Choose a folder
 backups-page-change = Choose another folder
-backups-page-which = Which folder? <span class="hint">Best on another disk or a USB stick. Copies in a former folder stay there.</span>
-backups-page-do = Save there each day
-backups-page-stop = Stop saving each day
-backups-page-saved = The first copy is saved.
-backups-page-failing = Your daily copies are not being saved
+backups-page-which = Which folder? <span class="hint">Ideally on another disk or a USB stick. Any backups in a previous folder stay there.</span>
+backups-page-do = Back up there daily
+backups-page-stop = Stop daily backups
+backups-page-saved = Your first backup has been saved.
+backups-page-failing = Your daily backups aren’t being saved
 
 ## Help.
 
-help-backups = Saves a copy of your data to a folder each day
-help-backups-set = Saves a copy to this folder now, and each day while Allod is open; copies in a former folder stay there
-help-backups-set-folder = A folder that exists, best on another disk
-help-backups-set-keep = How many days a copy is kept, from 1 to 90 [default: 7]
-help-backups-stop = Saves no more copies; those in the folder stay
+help-backups = Backs up your data to a folder every day
+help-backups-set = Backs up to this folder now, then every day while Allod is unlocked; backups in a previous folder stay there
+help-backups-set-folder = An existing folder, ideally on another disk
+help-backups-set-keep = How many days to keep each backup, from 1 to 90 [default: 7]
+help-backups-stop = Stops daily backups; existing ones stay in the folder

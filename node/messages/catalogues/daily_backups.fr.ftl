@@ -1,26 +1,26 @@
 ## Errors.
 
 node-backup-folder = { $why ->
-        [missing] Aucune copie ne peut être enregistrée : le dossier { $folder } est introuvable.
-        [full] Aucune copie ne peut être enregistrée : la place manque dans { $folder }.
-        [forbidden] Aucune copie ne peut être enregistrée : Allod n’a pas le droit d’écrire dans { $folder }.
+        [missing] Aucune sauvegarde ne peut être enregistrée : le dossier { $folder } est introuvable.
+        [full] Aucune sauvegarde ne peut être enregistrée : la place manque dans { $folder }.
+        [forbidden] Aucune sauvegarde ne peut être enregistrée : Allod n’a pas le droit d’écrire dans { $folder }.
         [inside] { $folder } est dans le dossier d’Allod, et serait perdu avec lui.
-       *[failed] La dernière copie n’a pas pu être enregistrée dans { $folder }.
+       *[failed] La dernière sauvegarde n’a pas pu être enregistrée dans { $folder }.
     }
     .try = un dossier qui existe, de préférence sur un autre disque
 
 ## Output.
 
-backups-none = Aucune copie ne s’enregistre toute seule. Pour commencer, tapez : allod backups set DOSSIER
-backups-daily = Allod enregistre une copie dans { $folder } chaque jour où il est ouvert, et la garde { $days ->
+backups-none = Les sauvegardes automatiques sont désactivées. Pour les activer, tapez : allod backups set DOSSIER
+backups-daily = Allod enregistre une sauvegarde dans { $folder } chaque jour où il est déverrouillé, et la garde jusqu’à { $days ->
         [one] un jour
        *[other] { $days } jours
     }. La plus récente reste toujours.
-backups-same-disk = Ce dossier est sur le même disque que vos données. Si le disque tombe en panne, les copies sont perdues aussi.
-backups-stopped = Plus aucune copie ne s’enregistre toute seule. Celles du dossier restent jusqu’à ce que vous les retiriez.
-backups-hold = Vos copies quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il en a enregistré une plus récente.
-backups-restored = Depuis la restauration de vos données, aucune copie ne s’enregistre toute seule. Choisissez de nouveau un dossier. Les anciennes copies dans { $folder } restent jusqu’à ce que vous les retiriez.
-backups-lent = Une copie contient aussi ce que vos clients vous prêtent, et le garde après qu’ils l’ont repris. Gardez les copies peu de jours.
+backups-same-disk = Ce dossier est sur le même disque que vos données. Si le disque tombe en panne, les sauvegardes sont perdues aussi.
+backups-stopped = Les sauvegardes automatiques sont arrêtées. Celles du dossier restent jusqu’à ce que vous les retiriez.
+backups-hold = Vos sauvegardes quotidiennes peuvent encore contenir cela jusqu’au { $day }. Allod les retire ensuite, dès qu’il en a enregistré une plus récente.
+backups-restored = Depuis la restauration de vos données, les sauvegardes automatiques sont désactivées. Choisissez de nouveau un dossier. Les anciennes sauvegardes dans { $folder } restent jusqu’à ce que vous les retiriez.
+backups-lent = Une sauvegarde contient aussi ce que vos clients vous prêtent, et le garde après qu’ils l’ont repris. Ne gardez les sauvegardes que quelques jours.
 backups-column-file = Fichier
 backups-column-at = Enregistrée
 backups-column-until = Gardée jusqu’au
@@ -40,19 +40,19 @@ backups-first-failed = Choisissez un autre dossier de sauvegarde dans les régla
 backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. S’il est perdu, vos 24 mots seuls ne vous rendront pas vos données.
 backups-today-old = Dernière sauvegarde : { $day }. Si cet ordinateur est perdu, tout ce qui a suivi le sera aussi.
 backups-today-link = Mettre en place les sauvegardes
-backups-page-offer = Allod peut enregistrer tout seul une copie par jour, et garder les { $days } dernières.
+backups-page-offer = Allod peut enregistrer automatiquement une sauvegarde par jour, et la garder jusqu’à { $days } jours.
 backups-page-choose = Choisir un dossier
 backups-page-change = Choisir un autre dossier
-backups-page-which = Quel dossier ? <span class="hint">De préférence sur un autre disque ou une clé USB. Les copies d’un ancien dossier y restent.</span>
-backups-page-do = Y enregistrer chaque jour
-backups-page-stop = Ne plus enregistrer chaque jour
-backups-page-saved = La première copie est enregistrée.
-backups-page-failing = Vos copies quotidiennes ne s’enregistrent plus
+backups-page-which = Quel dossier ? <span class="hint">De préférence sur un autre disque ou une clé USB. Les sauvegardes d’un ancien dossier y restent.</span>
+backups-page-do = Y sauvegarder chaque jour
+backups-page-stop = Arrêter les sauvegardes
+backups-page-saved = La première sauvegarde est enregistrée.
+backups-page-failing = Vos sauvegardes quotidiennes ne s’enregistrent plus
 
 ## Help.
 
-help-backups = Enregistre chaque jour une copie de vos données dans un dossier
-help-backups-set = Enregistre une copie dans ce dossier maintenant, puis chaque jour où Allod est ouvert ; celles d’un ancien dossier y restent
+help-backups = Enregistre chaque jour une sauvegarde de vos données dans un dossier
+help-backups-set = Enregistre une sauvegarde dans ce dossier maintenant, puis chaque jour où Allod est déverrouillé ; celles d’un ancien dossier y restent
 help-backups-set-folder = Un dossier qui existe, de préférence sur un autre disque
-help-backups-set-keep = Combien de jours une copie est gardée, de 1 à 90 [par défaut : 7]
-help-backups-stop = N’enregistre plus de copie ; celles du dossier restent
+help-backups-set-keep = Combien de jours une sauvegarde est gardée, de 1 à 90 [par défaut : 7]
+help-backups-stop = N’enregistre plus de sauvegarde ; celles du dossier restent

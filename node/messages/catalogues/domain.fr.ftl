@@ -1,6 +1,6 @@
 ## Errors.
 
-domain-only-companies = Seule une entreprise prouve son site. Le vôtre permettrait aux entreprises de vous reconnaître.
+domain-only-companies = Seule une entreprise peut faire vérifier son site web. Le vôtre permettrait aux entreprises de vous reconnaître.
     .try = allod domain check --help
 domain-bad = « { $name } » n’est pas un nom de site. Un nom avec des accents s’écrit sous sa forme xn--.
     .try = allod domain prove shop.example
@@ -13,34 +13,34 @@ domain-name = Son nom déclaré est { $name }.
 domain-today = Son site est { $site }, vérifié aujourd’hui.
 domain-proven = Son site est { $site }, vérifié le { $day }.
 domain-stale = Son site est { $site }, non vérifié depuis le { $day }.
-domain-denied = Attention : elle dit que { $site } est son site, mais ce site ne le confirme pas.
-domain-gone = Attention : elle ne prouve plus que { $site } est son site. La dernière preuve date du { $day }.
+domain-denied = Attention : elle présente { $site } comme son site, mais ce site ne le confirme pas.
+domain-gone = Attention : elle ne prouve plus que le site { $site } est le sien. La dernière preuve date du { $day }.
 domain-names-none = Elle n’indique aucun site à vérifier.
 domain-silent = Le site qu’elle indique n’a pas répondu. Allod réessaiera.
 domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui ». Laissez ce fichier à l’adresse { $url }
-domain-own-denied = { $site } ne vous confirme pas encore. Publiez ce fichier à l’adresse { $url }
+domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
 domain-own-next = D’ici là, vos clients peuvent voir un avertissement. Une fois le fichier en place, vérifiez : allod domain
 domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
-domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas prouvé un site. Retirer la preuve ?
-domain-removed = Vous ne prouvez plus de site. Retirez aussi l’ancienne clé de son fichier.
+domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas fait vérifier un site. Retirer la preuve ?
+domain-removed = Vous n’avez plus de site vérifié. Retirez aussi l’ancienne clé de son fichier.
 
 ## Events.
 
 event-domain-named = { $peer } indique un site, qu’Allod va vérifier
 event-peer-unreached = { $peer } est injoignable, et Allod cherche ses adresses sur { $id }
-event-domain-gone = { $peer } ne prouve plus que { $id } est son site
+event-domain-gone = { $peer } ne prouve plus que le site { $id } est le sien
 
 ## The page.
 
 page-domain-name = Elle se présente comme « { $name } ».
 page-domain-lost = { $peer } ne prouve plus son identité
-page-domain-notice = Aucun nouveau prêt ne lui est fait sans votre oui.
+page-domain-notice = Aucun nouveau prêt ne lui est fait sans votre accord.
 page-domain-again = Vérifier de nouveau
 
 ## Help.
 
-help-domain = Prouve le site de votre entreprise, ou vérifie celui d’une autre
+help-domain = Fait vérifier le site de votre entreprise, ou contrôle celui d’une autre
 help-domain-prove = Affiche le fichier à publier sur votre site, et regarde s’il y est
 help-domain-prove-name = Le site, par exemple shop.example
 help-domain-check = Vérifie tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine

@@ -29,9 +29,9 @@ too-much-to-say = C’est trop pour un seul envoi. Rien n’a été fait.
     .try = moins à la fois
 disk-full = Le disque est plein. Ce changement n’a pas été enregistré.
     .try = libérer de la place, puis recommencer
-store-failed = Allod n’a pas pu écrire dans sa base et s’arrête. Ce changement n’a pas été enregistré.
+store-failed = Allod n’a pas pu écrire dans sa base de données et s’arrête. Ce changement n’a pas été enregistré.
     .try = allod doctor
-damaged = La base est abîmée.
+damaged = La base de données est endommagée.
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 locked = Allod est verrouillé.
     .try = allod unlock
@@ -47,7 +47,7 @@ node-home-exists = Allod a déjà des données dans { $home }.
 node-home-not-empty = { $home } contient déjà d’autres fichiers.
     .try = la même commande avec un autre --home
 node-home-half-made = L’installation dans { $home } a été interrompue.
-    .try = relancez ce qui a été interrompu : allod init, allod restore FICHIER ou allod store join
+    .try = relancer ce qui a été interrompu : allod init, allod restore FICHIER ou allod store join
 node-home-open-to-others = D’autres utilisateurs de cet ordinateur ont accès à { $path } ({ SYSTEM() ->
     [windows] { $mode }
    *[unix] mode { $mode }
@@ -58,13 +58,13 @@ node-home-of-another = { $home } appartient à un autre utilisateur ({ $owner })
     [windows] {""}
    *[unix] , sans sudo
  }
-node-caller-unknown = Ce système ne dit pas à Allod quel utilisateur appelle sa page : elle reste donc fermée.
+node-caller-unknown = Ce système ne dit pas à Allod quel utilisateur se connecte à sa page : elle reste donc fermée.
     .try = { SYSTEM() ->
     [linux] monter /proc, ou utiliser les commandes, qui se passent de la page : allod --help
    *[other] utiliser les commandes, qui se passent de la page : allod --help
  }
-node-home-newer = Ces données viennent d’un Allod plus récent (format { $version }). Elles n’ont pas été modifiées.
-    .try = un Allod plus récent
+node-home-newer = Ces données viennent d’une version plus récente d’Allod (format { $version }). Elles n’ont pas été modifiées.
+    .try = une version plus récente d’Allod
 node-home-io = { $path } n’a pas pu être lu ou écrit : { $detail }.
     .try = allod doctor
 node-home-moved = { $home } a été déplacé, remplacé ou retiré en cours d’utilisation. Allod s’est arrêté.
@@ -78,16 +78,16 @@ node-bad-settings = { $path } est illisible : { $why }.
 node-settings-gone = { $path } a disparu. Vos clés sont toujours là.
     .try = recopier ce fichier depuis un autre dossier d’Allod, en remettant l’ancien store.engine
 node-socket-path-too-long = Le chemin { $path } est trop long pour un socket. Le maximum est de { $most } octets.
-    .try = allod --home avec un dossier plus court
+    .try = allod --home avec un chemin plus court
 node-secrets-would-be-logged = SSLKEYLOGFILE est défini : les clés de toutes les connexions seraient écrites dans ce fichier.
     .try = env -u SSLKEYLOGFILE allod run
-node-bad-listen = « { $address } » n’est pas une adresse où écouter.
+node-bad-listen = « { $address } » n’est pas une adresse d’écoute.
     .try = la forme /ip4/0.0.0.0/tcp/PORT ou /ip4/0.0.0.0/udp/PORT/quic-v1, avec votre port habituel ; un nom se met dans --announce
-node-bad-announce = « { $address } » n’est pas une adresse que d’autres peuvent appeler.
+node-bad-announce = « { $address } » n’est pas une adresse à laquelle d’autres peuvent se connecter.
     .try = la forme /dns/NOM/tcp/PORT ou /ip4/ADRESSE/udp/PORT/quic-v1, avec le nom ou l’adresse et le port vus de l’extérieur
 node-too-many-announced = Allod peut annoncer { $most } adresses au plus.
     .try = moins de --announce ; un seul nom peut désigner plusieurs adresses
-node-own-port-taken = Un autre programme de cet ordinateur écoute déjà sur le port { $port }. Une entreprise garde son port, car c’est là que ses clients l’appellent.
+node-own-port-taken = Un autre programme de cet ordinateur écoute déjà sur le port { $port }. Une entreprise garde son port, car c’est là que ses clients la joignent.
     .try = arrêter ce programme ; ss -tulpn sport = :{ $port } donne son nom
 node-network-failed = Le réseau n’a pas pu démarrer : { $why }.
     .try = dans --listen ou config.toml, garder le port et mettre 0.0.0.0 comme adresse ; une adresse extérieure se met dans --announce
@@ -95,10 +95,10 @@ node-port-taken = Un autre programme de cet ordinateur écoute déjà sur le por
     .try = allod run --listen { $listen }
 node-no-vault = Le fichier de vos clés (vault) manque dans { $home }.
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
-node-vault-damaged = Le fichier de vos clés est abîmé et n’a pas été ouvert.
+node-vault-damaged = Le fichier de vos clés est endommagé et n’a pas été ouvert.
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
-node-vault-newer = Le fichier de vos clés a été écrit par un Allod plus récent (format { $version }). Il n’a pas été touché.
-    .try = un Allod plus récent
+node-vault-newer = Le fichier de vos clés a été écrit par une version plus récente d’Allod (format { $version }). Il n’a pas été modifié.
+    .try = une version plus récente d’Allod
 node-wrong-passphrase = Ce n’est pas la bonne phrase de passe.
     .try = de nouveau, ou allod passphrase --from-phrase avec vos 24 mots
 node-wrong-phrase = Ces 24 mots n’ouvrent pas vos données.
@@ -109,14 +109,14 @@ node-bad-phrase = { $fault ->
     [checksum] Un de ces 24 mots est faux, ou deux sont inversés.
    *[too-long] Ce texte est trop long pour être vos 24 mots.
  }
-    .try = les 24 mots montrés par allod init, dans leur ordre
+    .try = les 24 mots montrés par allod init, dans le même ordre
 node-no-passphrase = Allod est verrouillé, et ne peut pas demander votre phrase de passe sans terminal.
     .try = allod run --passphrase-file FICHIER
 node-passphrase-file = Le fichier de phrase de passe { $path } est illisible : { $detail }.
     .try = --passphrase-file avec un fichier en UTF-8 que vous pouvez lire
-node-too-little-memory = La mémoire manque pour vérifier votre phrase de passe. Il faut { $kib } Kio.
+node-too-little-memory = Il n’y a pas assez de mémoire pour vérifier votre phrase de passe. Il faut { $kib } Kio.
     .try = arrêter un autre programme, puis recommencer
-node-bad-name = Ce nom ne convient pas. Un nom a 1 à { $most } octets, pas de barre oblique, et ne commence pas comme un identifiant (a-, g-).
+node-bad-name = Ce nom ne convient pas. Il doit faire de 1 à { $most } octets, sans barre oblique, et ne pas commencer comme un identifiant (a-, g-).
     .try = --name avec un nom court
 node-bad-passphrase = { $fault ->
     [empty] La phrase de passe est vide.
@@ -130,11 +130,11 @@ node-no-passphrase-set = Vous n’avez pas de phrase de passe.
     .try = allod passphrase
 node-clock-before-1970 = L’horloge de cet ordinateur indique une date d’avant 1970 ; Allod ne peut pas fonctionner ainsi.
     .try = mettre l’horloge à l’heure, puis recommencer
-node-other-store = { $path } dit « { $wanted } », mais ces données sont en « { $found } ».
+node-other-store = { $path } indique « { $wanted } », mais ces données utilisent « { $found } ».
     .try = engine = "{ $found }" dans ce fichier
-node-store-damaged = La base est abîmée et n’a pas été ouverte : { $detail }.
+node-store-damaged = La base de données est endommagée et n’a pas été ouverte : { $detail }.
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
-node-store-io = La base n’a pas pu être lue ou écrite : { $detail }.
+node-store-io = La base de données n’a pas pu être lue ou écrite : { $detail }.
     .try = allod doctor
 node-outcome-unknown = { $cause ->
     [full] Le disque est plein, et Allod s’arrête.
@@ -149,12 +149,12 @@ node-no-room-to-start = Allod ne peut pas démarrer, car le disque est plein.
     .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
 node-stopped-full = Allod s’est arrêté, car le disque est plein.
     .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
-node-import-cut-short = Le disque s’est rempli pendant l’import, qui n’est peut-être entré qu’en partie.
-    .try = libérer de la place, puis refaire le même import ; rien n’entre deux fois
+node-import-cut-short = Le disque s’est rempli pendant l’import, qui est peut-être incomplet.
+    .try = libérer de la place, puis refaire le même import ; rien n’est importé deux fois
 node-stopping = Allod est en train de s’arrêter.
     .try = allod run
 node-standby = Cet Allod est en réserve pour la partition { $shard }, et ne répond qu’après avoir pris le relais.
-    .try = la même chose sur la machine qui sert la partition ; pour voir ce que fait celle-ci : allod status
+    .try = la même commande sur la machine qui sert la partition ; pour voir ce que fait celle-ci : allod status
 node-standby-without-shard = Seul un dossier dont le stockage est dans PostgreSQL peut être mis en réserve.
     .try = allod run ; ou créer un dossier de réserve : allod store join --url-file FICHIER --secret-file FICHIER --shard 0
 node-shard-written = Un autre Allod sert la partition { $shard } en ce moment.
@@ -162,7 +162,7 @@ node-shard-written = Un autre Allod sert la partition { $shard } en ce moment.
 node-database-awaited = La base de données n’a rien confirmé depuis { $seconds } secondes. En attendant, Allod ne répond à personne, car un autre Allod a pu prendre le relais.
     .try = recommencer dans quelques secondes ; si cela dure, vérifier la base et sa réplique
 node-shard-left = Cet Allod ne sert plus la partition { $shard }, et s’arrête.
-    .try = la même chose sur la machine qui sert désormais la partition
+    .try = la même commande sur la machine qui sert désormais la partition
 node-engine-fault = Allod s’est arrêté à cause d’un problème interne : { $detail }.
     .try = allod doctor
 node-no-route = L’interface de commande n’a rien à { $path }.
@@ -174,7 +174,7 @@ node-bad-body = Le corps n’est pas le JSON attendu ici : { $why }.
 node-bad-parameter = Le paramètre « { $name } » { $why }.
     .try = /v1/openapi.json
 node-body-too-large = La requête dépasse { $most } octets.
-    .try = plusieurs plus petites
+    .try = plusieurs requêtes plus petites
 node-too-slow = La requête n’est pas arrivée en { $seconds } { $seconds ->
     [one] seconde
    *[other] secondes
@@ -195,7 +195,7 @@ cli-not-running = Allod n’est pas en marche pour { $home }.
     .try = allod run
 cli-no-node-here = Allod n’a pas encore de données dans { $home }.
     .try = allod init
-cli-not-yours = Les données de { $home } appartiennent à un autre utilisateur.
+cli-not-yours = Les données dans { $home } appartiennent à un autre utilisateur.
     .try = la même commande sous cet utilisateur
 cli-socket-failed = Le socket de commande dans { $home } est inutilisable : { $why }.
     .try = allod doctor
@@ -209,8 +209,8 @@ cli-node-broke-off = La connexion à Allod ({ $home }) a été coupée : { $why 
 cli-node-stopped = Allod s’est arrêté.
     .try = allod run
 cli-fault = Cette commande a rencontré un problème interne : { $why }.
-    .try = de nouveau, et signalez le problème s’il revient
-cli-output-failed = La réponse n’a pas pu être écrite : { $why }. La commande a peut-être abouti malgré tout.
+    .try = de nouveau, et signaler le problème s’il revient
+cli-output-failed = Le résultat n’a pas pu être écrit : { $why }. La commande a peut-être abouti malgré tout.
     .try = libérer de la place, puis allod log
 cli-question-unseen = Allod ne vous a pas posé sa question : la sortie est fermée, et vous ne pouviez pas voir de quoi il s’agit.
     .try = la même commande, avec sa sortie à l’écran
@@ -226,7 +226,7 @@ cli-file-is-ours = Allod garde vos données dans { $path }. Ce fichier n’a pas
     .try = un fichier dans un autre dossier
 cli-no-space = Le disque est plein ; { $path } n’a pas été écrit.
     .try = libérer de la place, puis recommencer
-letter-font-lacks = Le PDF ne sait pas dessiner { $letters } et affiche un code entre crochets à la place. L’e-mail et le texte brut sont exacts.
+letter-font-lacks = Le PDF ne peut pas afficher { $letters } et met un code entre crochets à la place. L’e-mail et le texte brut sont exacts.
 cli-file-failed = { $path } n’a pas pu être lu ou écrit : { $why }.
     .try = un autre chemin
 cli-needs-yes = Cette commande a besoin de votre accord, et ne peut pas le demander sans terminal.
@@ -237,14 +237,14 @@ cli-no-terminal = Allod est verrouillé, et ne peut pas demander votre phrase de
     .try = la même commande avec --passphrase-file FICHIER
 cli-no-new-passphrase = Il faut une nouvelle phrase de passe, et il n’y a pas de terminal pour la demander.
     .try = la même commande avec { $option } FICHIER, ou avec --no-passphrase
-cli-passphrases-differ = Les deux phrases de passe diffèrent.
+cli-passphrases-differ = Les deux phrases de passe ne sont pas identiques.
     .try = de nouveau
 cli-bad-time = « { $text } » n’est pas une date pour { $option }.
     .try = 30d, 31/12/2026 ou 2026-12-31T18:00:00Z
 cli-bad-duration = « { $text } » n’est pas une durée pour { $option }.
     .try = 10s, 10m, 24h, 30d ou 1y
 cli-bad-cursor = « { $cursor } » n’est pas un repère de cette liste.
-    .try = sans --after
+    .try = la même commande sans --after
 
 ## Ce que dit le système.
 
@@ -277,20 +277,20 @@ cli-missing = { $command } attend { $what ->
     [path-peer] un chemin ou un nom
     [grant-peer] un nom, ou l’identifiant d’un prêt
     [selector] un chemin
-    [ask] l’identifiant d’une demande
+    [ask] l’identifiant d’une demande d’informations
     [grant] l’identifiant d’un prêt
     [purpose] une finalité
     [file] un fichier
     [old] un nom
     [new] un nouveau nom
-   *[other] quelque chose de plus
+   *[other] un argument de plus
  }.
     .try = { $example }
 cli-option-needs-value = { $option } demande une valeur.
     .try = { $help }
-cli-bad-option-value = « { $value } » n’est pas une valeur pour { $option }.
+cli-bad-option-value = « { $value } » n’est pas une valeur possible pour { $option }.
     .try = { $help }
-cli-bad-option-word = « { $value } » n’est pas une valeur pour { $option }. Au choix : { $valid }.
+cli-bad-option-word = « { $value } » n’est pas une valeur possible pour { $option }. Au choix : { $valid }.
     .try = { $help }
 cli-option-twice = { $option } est donné deux fois.
     .try = { $help }
@@ -332,18 +332,18 @@ told-delivered = { $peers } { $count ->
 told-offline = { $peers } { $count ->
     [one] est hors ligne
    *[other] sont hors ligne
- }. Ceci attend ici de pouvoir partir, directement ou par un marché : laissez tourner Allod.
+ }. L’envoi reste en attente jusqu’à ce qu’il puisse se faire, directement ou par un marché : laissez tourner Allod.
 told-unanswered = { $peers } { $count ->
     [one] est en ligne, mais n’a pas encore accusé réception
    *[other] sont en ligne, mais n’ont pas encore accusé réception
  }.
-told-suspended = { $peer } ne reçoit pas ceci : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
+told-suspended = { $peer } ne le recevra pas : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod resume { $peer }
-told-older-copy = { $peer } ne reçoit pas ceci : vos données sont une copie plus ancienne que celle qu’il connaît, et plus rien n’est partagé.
-    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant ; puis vous relier de nouveau
-told-forked = { $peer } ne reçoit pas ceci : vos historiques divergent, et plus rien n’est partagé.
-    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant ; puis vous relier de nouveau
-no-end = sans fin
+told-older-copy = { $peer } ne le recevra pas : vos données sont plus anciennes que la dernière version vue de son côté, et plus rien n’est partagé.
+    .try = allod forget { $peer }, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
+told-forked = { $peer } ne le recevra pas : vos historiques divergent, et plus rien n’est partagé.
+    .try = allod forget { $peer }, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
+no-end = sans date de fin
 
 ## Colonnes.
 
@@ -394,8 +394,8 @@ column-then = Ensuite
 column-type = Type
 column-undone = Annulé
 column-until = Jusqu’au
-column-uses = Combien de fois
-column-detail = Sur vous
+column-uses = Utilisations
+column-detail = À votre sujet
 column-value = Valeur
 column-version = Version
 column-way = Sens
@@ -429,10 +429,11 @@ purpose-RightsFulfilment = Exercice de vos droits
 
 ## Aide.
 
-help-heading-usage = Usage :
+help-heading-usage = Utilisation :
 help-heading-commands = Commandes
 help-heading-options = Options
 help-heading-arguments = Arguments
+help-group-common = Commandes courantes
 help-group-start = Démarrer et arrêter
 help-group-data = Gérer vos données
 help-group-files = Importer et exporter
@@ -440,14 +441,16 @@ help-group-connect = Se mettre en relation
 help-group-lend = Prêter et reprendre
 help-group-watch = Suivre ce que deviennent vos données
 help-group-rights = Entreprises, droits et conditions
-help-group-trade = Acheter et vendre
+help-group-trade = Comparer des offres
 help-group-safe = Sauvegarder et restaurer
 help-group-tools = Assistants et shell
+help-group-company = Pour les entreprises
 help-value-command = COMMANDE
+help-other-commands = Pour voir toutes les commandes, dont celles des entreprises : allod help all
 help-first-steps = Pour commencer : allod open montre Allod dans votre navigateur. Sans navigateur : allod init, puis allod run ; ensuite, dans une autre fenêtre, allod me et allod invite. Pour tout voir d’un coup : allod demo
 help-json = Avec --json : { $keys }
     Une clé suivie d’un point d’interrogation peut manquer ou valoir null. Les textes peuvent changer d’une version à l’autre ; le JSON ne fait que gagner des clés.
-help-exit-codes = Codes de sortie : 0 fait (ou en attente d’un destinataire hors ligne), 1 échec, 2 mauvais usage, 3 Allod est arrêté, 4 introuvable, 5 refusé, 6 verrouillé ou mauvaise phrase de passe, 7 données abîmées ou historiques divergents, 8 pas de réponse, 130 Ctrl-C. Un code inconnu est un échec.
+help-exit-codes = Codes de sortie : 0 fait (ou en attente d’un destinataire hors ligne), 1 échec, 2 mauvais usage, 3 Allod est arrêté, 4 introuvable, 5 refusé, 6 verrouillé ou mauvaise phrase de passe, 7 données endommagées ou historiques divergents, 8 pas de réponse, 130 Ctrl-C. Un code inconnu est un échec.
 
 help-any-help = Afficher cette aide ; --help en dit plus que -h
 help-any-version = Afficher la version
@@ -462,10 +465,10 @@ help-any-peer = Une entreprise ou une personne, sous son nom dans allod peers
 help-any-from = Consulter ce que cette entreprise ou cette personne vous prête
 help-any-purpose = La finalité : livraison, paiement, support, identité, marketing… ou un terme du W3C DPV
 help-any-until = Jusqu’à quand : une durée (30d), une date (fin de ce jour) ou RFC 3339
-help-any-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge) [par défaut : follow]
+help-any-mode = follow (versions suivantes aussi), once (cette version), reference (redemandé à chaque lecture) [par défaut : follow]
 help-any-terms = Les conditions du prêt, par leur nom dans allod terms [sinon celles par défaut]
 help-any-name = Le nom que vous voulez lui donner
-help-any-ask = L’identifiant d’une demande, ou son début
+help-any-ask = L’identifiant d’une demande d’informations, ou son début
 help-any-grant = L’identifiant d’un prêt, ou son début
 help-any-path = Une information comme contact/me/email, ou une fiche entière comme contact/me
 help-any-paths = Une information comme contact/me/email, ou une fiche entière comme contact/me

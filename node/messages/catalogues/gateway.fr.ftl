@@ -9,7 +9,7 @@ keys-bad-name = Le nom d’une clé tient sur une ligne, et compte de 1 à { $mo
 keys-bad-scope = { $has-word ->
         [yes] « { $word } » n’est pas un droit.
        *[no] Une clé doit avoir au moins un droit.
-    } Il existe connect, ask, feed, give, rights, offers, metrics et read:FINALITÉ.
+    } Les droits possibles sont connect, ask, feed, give, rights, offers, metrics et read:FINALITÉ.
     .try = allod keys add crm --scope feed read:livraison
 keys-too-many = Il y a déjà { $most } clés, et il ne peut pas y en avoir plus.
     .try = allod keys remove CLÉ
@@ -49,7 +49,7 @@ node-gateway-needs-tls = Sur { $address }, la passerelle a besoin d’un certifi
 node-gateway-tls = { $fault ->
         [certificate] { $path } ne contient aucun certificat au format PEM.
         [key] { $path } ne contient aucune clé privée au format PEM.
-       *[other] La clé de { $path } n’est pas celle du certificat, ou Allod ne sait pas utiliser ce type de clé.
+       *[other] La clé dans { $path } n’est pas celle du certificat, ou Allod ne sait pas utiliser ce type de clé.
     }
     .try = donnez le certificat et sa chaîne à --tls-cert, et sa clé, sans phrase de passe, à --tls-key
 node-gateway-no-route = La passerelle n’a rien à l’adresse { $path }.
@@ -100,7 +100,7 @@ keys-column-key = Clé
 keys-column-name = Nom
 keys-column-scopes = Droits
 systems-none = Aucun système n’est déclaré. Si un logiciel garde des copies de ce que prêtent vos clients : allod systems add NOM
-systems-added = Désormais, un client qui reprend une information n’apprend que vous ne l’avez plus qu’une fois que { $name } l’a confirmé.
+systems-added = Désormais, un client qui reprend une information n’apprend que vous ne l’avez plus qu’après confirmation par { $name }.
     .try = allod keys add { $name } --system { $name } --scope feed read:livraison
 systems-added-secret = Ce secret signe ses webhooks. Conservez-le maintenant, car Allod ne l’affichera plus :
 systems-remove-ask = { $name } ne garde vraiment plus aucune copie ? Ses clés cesseront de fonctionner, et vos clients apprendront que vous n’avez plus ce qu’ils ont repris.
@@ -126,7 +126,7 @@ help-keys-add = Crée une clé, et affiche son secret une seule fois
 help-keys-add-name = Le nom que vous donnez à la clé
 help-keys-add-scope = Ses droits : connect, ask, feed, give, rights, offers, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
 help-keys-add-system = Le système qui garde ce que lit cette clé, par son nom dans allod systems
-help-keys-remove = Met fin à une clé, aussitôt
+help-keys-remove = Révoque une clé immédiatement
 help-keys-remove-key = Son nom, son identifiant, ou les premières lettres de celui-ci
 help-systems = Pour une entreprise : liste ses logiciels qui gardent des copies, et dit où en est chacun
 help-systems-add = Déclare un tel logiciel ; les clients attendent ensuite qu’il ait retiré ce qu’ils ont repris

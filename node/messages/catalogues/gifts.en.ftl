@@ -1,17 +1,17 @@
 ## Help.
 
-help-gifts = Shows what companies gave you, and whether it counts as yours
-help-gifts-more = A gift can be listed and read at once. It enters your sums, your list of companies and allod query only after one yes for that company and kind. The answer to a request of yours needs none. A company refuses every gift that it has not accepted beforehand.
-help-gifts-accept = Lets what a company gives of one kind count as yours, now and later
-help-gifts-accept-peer = Who gives it
-help-gifts-accept-kind = The kind of records, such as invoice or transaction
-help-gifts-refuse = Keeps what a company gave of one kind apart, and takes no more
-help-gifts-refuse-peer = Who gives it
-help-gifts-refuse-kind = The kind of records, such as invoice or transaction
+help-gifts = Shows what companies have given you, and whether it counts as yours
+help-gifts-more = You can list and read a gift straight away. It’s only included in your totals, your list of companies and allod query after you say yes, once for each company and kind. You don’t need to accept a reply to your own request. A company refuses any gift it hasn’t accepted in advance.
+help-gifts-accept = Counts records of one kind from a company as yours, now and in future
+help-gifts-accept-peer = Who it’s from
+help-gifts-accept-kind = The kind of record, such as invoice or transaction
+help-gifts-refuse = Keeps records of one kind from a company separate, and accepts no more
+help-gifts-refuse-peer = Who it’s from
+help-gifts-refuse-kind = The kind of record, such as invoice or transaction
 
 ## Output.
 
-gifts-none = No gift waits for you, and you have accepted none.
+gifts-none = No gifts are waiting for you, and you haven’t accepted any.
 gifts-column-from = From
 gifts-column-kind = Kind
 gifts-column-records = Records
@@ -19,27 +19,27 @@ gifts-column-state = Counts as yours
 gifts-state-accepted = yes
 gifts-state-waiting = not yet
 gifts-state-refused = no
-gifts-next = To look at it: allod list { $kind }
-    To let it count: allod gifts accept { $name } { $kind }
+gifts-next = To see it: allod list { $kind }
+    To count it as yours: allod gifts accept { $name } { $kind }
     To say no: allod gifts refuse { $name } { $kind }
 gifts-came = { $peer } has given you { $count ->
         [0] no records
         [one] one record
        *[other] { $count } records
-    } of the kind { $kind }.
-gifts-ask = Count these, and all that { $peer } gives of this kind later, as your own?
-gifts-accepted = What { $peer } gives of the kind { $kind } now counts as yours. { $count ->
-        [0] Nothing has come yet. A gift that was refused before must be given again.
-        [one] So far that is one record.
-       *[other] So far that is { $count } records.
+    } of kind { $kind }.
+gifts-ask = Count these, and any more of this kind from { $peer }, as your own?
+gifts-accepted = Records of kind { $kind } from { $peer } now count as yours. { $count ->
+        [0] Nothing has arrived yet. Any gift that was refused earlier will need to be sent again.
+        [one] There’s one record so far.
+       *[other] There are { $count } records so far.
     }
-gifts-refused = What { $peer } gives of the kind { $kind } does not count as yours.
-gifts-to-remove = What has arrived stays apart. To remove it, find its id with allod grants --held { $name }, then: allod give-back ID --remove
-gifts-not-exported = Gifts that you have not accepted are left out, in { $count ->
+gifts-refused = Records of kind { $kind } from { $peer } don’t count as yours.
+gifts-to-remove = What you’ve already received is kept separate. To remove it, find its id with allod grants --held { $name }, then: allod give-back ID --remove
+gifts-not-exported = Gifts you haven’t accepted were left out. This affects { $count ->
         [one] one record
        *[other] { $count } records
     }. To see them: allod gifts
-import-skip-waiting-gift = is a gift that was not accepted when the file was made
+import-skip-waiting-gift = is a gift that hadn’t been accepted when the file was created
 import-skip-older-gift = came from a company; if it should count as yours, use allod import with --kind { $kind }
 
 ## The page.
@@ -49,23 +49,23 @@ page-gifts-gave = { $peer } gave you { $count ->
        *[other] { $count } records
     }: { $kind }
 page-gifts-notice = { $peer } gave you something
-page-gifts-apart = Nothing of it counts as yours until you say yes.
-page-gifts-look = Look and decide
+page-gifts-apart = None of it counts as yours until you say yes.
+page-gifts-look = Review it
 page-gifts-question = Count the “{ $kind }” records from { $peer } as yours?
 page-gifts-is-accepted = The “{ $kind }” records from { $peer } count as yours
 page-gifts-is-refused = The “{ $kind }” records from { $peer } don’t count as yours
 page-gifts-came = { $count ->
-        [0] Nothing has come so far.
-        [one] One record has come. Allod can’t check that it is true.
-       *[other] { $count } records have come. Allod can’t check that they are true.
+        [0] Nothing has arrived so far.
+        [one] One record has arrived. Allod can’t check that it’s accurate.
+       *[other] { $count } records have arrived. Allod can’t check that they’re accurate.
     }
-page-gifts-all = What came
+page-gifts-all = What you received
 page-gifts-some = Some of them
 page-gifts-value = { $label }: { $value }
-page-gifts-if-yes = <b>If you say yes,</b> these and later ones are treated like your own records. Payments and readings enter your figures, and those who were paid enter your list of companies.
-page-gifts-if-no = <b>If you say no,</b> they stay apart, where you can still read them. { $peer } is told to stop, unless they come together with something else that you have not refused.
-page-gifts-to-remove = To remove what came, go to the company’s page.
+page-gifts-if-yes = <b>If you say yes,</b> these and any future ones will be treated like your own records. Payments and readings will count towards your figures, and payees will be added to your list of companies.
+page-gifts-if-no = <b>If you say no,</b> they’ll be kept separate, but you can still read them. { $peer } will be told to stop sending them, unless they come with something else you haven’t refused.
+page-gifts-to-remove = To remove what you received, go to the company’s page.
 page-gifts-yes = Yes, count them as mine
-page-gifts-no = No, keep them apart
+page-gifts-no = No, keep them separate
 page-gifts-accepted = What { $peer } gives you under “{ $kind }” now counts as yours.
-page-gifts-refused = What { $peer } gave you under “{ $kind }” stays apart.
+page-gifts-refused = What { $peer } gave you under “{ $kind }” will be kept separate.

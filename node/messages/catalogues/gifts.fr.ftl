@@ -27,13 +27,13 @@ gifts-came = { $count ->
         [one] { $peer } vous a donné une fiche
        *[other] { $peer } vous a donné { $count } fiches
     } de la sorte { $kind }.
-gifts-ask = Traiter comme les vôtres toutes les fiches de cette sorte que { $peer } vous donne, même plus tard ?
-gifts-accepted = Les fiches { $kind } que { $peer } vous donne comptent désormais comme les vôtres. { $count ->
+gifts-ask = Traiter comme les vôtres toutes les fiches de cette sorte que vous donne { $peer }, même plus tard ?
+gifts-accepted = Les fiches { $kind } que vous donne { $peer } comptent désormais comme les vôtres. { $count ->
         [0] Rien n’est encore arrivé. Ce qui a été refusé auparavant doit être redonné.
         [one] Il y en a une pour l’instant.
        *[other] Il y en a { $count } pour l’instant.
     }
-gifts-refused = Les fiches { $kind } que { $peer } vous donne ne sont pas prises en compte.
+gifts-refused = Les fiches { $kind } que vous donne { $peer } ne sont pas prises en compte.
 gifts-to-remove = Ce qui est arrivé reste à part. Pour le retirer, cherchez son identifiant avec allod grants --held { $name }, puis : allod give-back ID --remove
 gifts-not-exported = Ce qu’on vous a donné et que vous n’avez pas accepté n’est pas exporté ({ $count ->
         [one] une fiche
@@ -49,7 +49,7 @@ page-gifts-gave = { $peer } vous a donné { $count ->
        *[other] { $count } fiches
     } : { $kind }
 page-gifts-notice = { $peer } vous a donné quelque chose
-page-gifts-apart = Rien n’est pris en compte sans votre oui.
+page-gifts-apart = Rien n’est pris en compte sans votre accord.
 page-gifts-look = Voir et décider
 page-gifts-question = Prendre en compte les fiches « { $kind } » données par { $peer } ?
 page-gifts-is-accepted = Les fiches « { $kind } » données par { $peer } sont prises en compte
@@ -59,7 +59,7 @@ page-gifts-came = { $count ->
         [one] Une fiche est arrivée. Allod ne peut pas vérifier qu’elle est exacte.
        *[other] { $count } fiches sont arrivées. Allod ne peut pas vérifier qu’elles sont exactes.
     }
-page-gifts-all = Ce qui est arrivé
+page-gifts-all = Ce que vous avez reçu
 page-gifts-some = En voici quelques-unes
 page-gifts-value = { $label } : { $value }
 page-gifts-if-yes = <b>Si vous dites oui,</b> ces fiches et les suivantes sont traitées comme les vôtres. Les paiements et les relevés entrent dans vos chiffres, et les bénéficiaires dans votre liste d’entreprises.

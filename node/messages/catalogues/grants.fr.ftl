@@ -23,11 +23,11 @@ only-companies-give = Seule une entreprise peut donner des informations pour de 
     .try = la même commande sans --mode give
 gift-asked = On peut demander à emprunter des informations, pas à les garder.
     .try = la même commande sans --mode give
-reserved-kind = Allod range vos propres affaires sous « { $kind } ». On ne peut ni les demander, ni les prêter, ni les donner.
+reserved-kind = Allod range vos fiches privées sous « { $kind } ». On ne peut ni les demander, ni les prêter, ni les donner.
     .try = rangez sous un autre nom ce que vous voulez prêter
 own-grant = { $id } vient de vous : vous ne pouvez pas le rendre.
     .try = allod revoke { $id }
-no-grant-of-record = { $peer } ne vous prête rien de { $record }.
+no-grant-of-record = { $peer } ne vous prête rien dans { $record }.
     .try = allod list --from { $peer }
 grant-is-over = Le prêt { $id } est terminé : { $state ->
     [revoked] il a été repris
@@ -38,9 +38,9 @@ grant-is-over = Le prêt { $id } est terminé : { $state ->
     .try = allod grants show { $id }
 grant-expired = { $peer } vous prêtait { $path } jusqu’au { $at }. Ce prêt est terminé.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ, si vous en avez encore besoin
-clocks-differ = Vous ne pouvez pas lire votre copie, car l’horloge de { $peer } et la vôtre ont { $minutes } minutes d’écart.
+clocks-differ = Vous ne pouvez pas lire votre copie, car votre horloge a { $minutes } minutes d’écart avec celle qu’utilise { $peer }.
     .try = vérifiez la date et l’heure de cet ordinateur ; si elles sont justes, prévenez { $peer }
-lease-over = Sans nouvelles de { $peer } depuis le { $heard }, votre copie n’était lisible que jusqu’au { $ended }.
+lease-over = { $peer } n’a pas donné de nouvelles depuis le { $heard } : votre copie n’était lisible que jusqu’au { $ended }.
     .try = allod peers show { $peer }
 not-arrived = { $peer } ne vous a encore envoyé aucune valeur pour { $path }.
     .try = allod sync { $peer }
@@ -53,14 +53,14 @@ bad-end = Cette date est déjà passée.
 bad-lease = La durée de --lease doit être comprise entre { $least_s } et { $most_s } secondes.
     .try = --lease 7d
 no-lease = { $mode ->
-    [give] Ce qui est donné l’est pour de bon, et n’a pas de délai.
+    [give] --lease ne s’applique pas : ce qui est donné l’est pour de bon.
     [once] --lease ne s’applique pas : dans ce mode, la copie reste lisible jusqu’à la fin du prêt.
    *[reference] --lease ne s’applique pas : dans ce mode, aucune copie n’est gardée.
  }
     .try = la même commande sans --lease, ou avec --mode follow
 bad-selection = Vous pouvez prêter ou demander de 1 à { $most } informations à la fois.
     .try = un chemin comme contact/me/email, ou transaction/*/amount pour tous les montants
-lent-not-heard = Vous êtes sans nouvelles de { $peer } depuis la restauration de vos données. Ce prêt a pu être repris entre-temps.
+lent-not-heard = { $peer } n’a pas donné de nouvelles depuis la restauration de vos données. Ce prêt a pu être repris entre-temps.
     .try = de nouveau quand { $peer } sera en ligne (allod peers)
 cli-revoke-selectors-of-peer = { $grant } désigne un prêt entier. Pour n’en reprendre qu’une partie, indiquez qui l’a.
     .try = allod revoke NOM CHEMIN
@@ -83,15 +83,15 @@ grant-ask = Prêter ceci à { $peer } ?
 grant-done = Prêté à { $peer } jusqu’à ce que vous le repreniez : { $selectors } ({ $grant }).
 grant-done-until = Prêté à { $peer } jusqu’au { $until } : { $selectors } ({ $grant }).
 grant-take-back = Pour le reprendre : allod revoke { $grant }
-leaving-mode-give = { $peer } les garde pour de bon et reçoit aussi les changements. Vous pourrez arrêter les mises à jour, mais rien reprendre.
+leaving-mode-give = { $peer } les garde pour de bon et reçoit aussi les changements. Vous pourrez arrêter les mises à jour, mais vous ne pourrez rien reprendre.
 gift-no-end = jusqu’à ce que vous l’arrêtiez
 gift-ask = Donner ceci à { $peer } pour de bon ?
 gift-done = Donné à { $peer } pour de bon : { $selectors } ({ $grant }).
 gift-needs-yes = Cela ne comptera chez { $peer } qu’après son accord. Pour voir si c’est refusé : allod grants show { $grant }
 gift-not-taken = { $peer } ne prend pas ces informations de votre part : tout a été refusé, rien n’a été gardé. Redonnez-les après son accord.
 gift-stop = Pour arrêter les mises à jour : allod revoke { $grant }
-gift-stopped = { $peer } ne reçoit plus les changements de { $things }, et garde ce qui est arrivé.
-gift-refused = Vous ne recevez plus { $things } de { $peer }.
+gift-stopped = { $peer } ne reçoit plus de mises à jour pour { $things }, et garde ce qui est arrivé.
+gift-refused = Vous ne recevez plus ce que vous donnait { $peer } : { $things }.
 gift-stays = Ce qui est arrivé reste à vous. Pour le retirer aussi : allod give-back { $grant } --remove
 gift-removed = { $count ->
     [0] Il n’en restait rien à retirer.
@@ -118,21 +118,21 @@ revoke-heard = { $peer } est au courant, mais n’a pas encore dit avoir supprim
 revoke-purge-confirmed = { $peer } est au courant et dit avoir supprimé sa copie.
 revoke-away = { $peer } est hors ligne{ $has-until ->
     [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
-   *[no] , et ne le saura que si Allod peut de nouveau l’atteindre : laissez-le tourner.
+   *[no] , et ne le saura que si Allod peut de nouveau établir le contact : laissez-le tourner.
  }
 revoke-kept = { $peer } ne l’a pas encore reçu. Un marché dit le garder jusqu’à son retour. { $has-until ->
     [yes] D’ici là, sa copie reste lisible, jusqu’au { $until } au plus tard.
-   *[no] La nouvelle ne lui parviendra qu’une fois le message retiré.
+   *[no] { $peer } ne le saura qu’après avoir récupéré le message.
  }
 revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
     [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.
    *[no] .
  }
-revoke-untold = Impossible d’avertir { $peer } : vos données sont une copie plus ancienne que celle qu’il connaît. { $has-until ->
+revoke-untold = Impossible d’avertir { $peer } : vos données sont plus anciennes que la version connue de son côté. { $has-until ->
     [yes] Sa copie reste lisible jusqu’au { $until } au plus tard.
-   *[no] Il garde sa copie.
+   *[no] Sa copie reste en sa possession.
  }
-    .try = allod forget { $peer }, et demander à l’autre côté d’en faire autant
+    .try = allod forget { $peer }, et demandez à votre correspondant d’en faire autant
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
 revoke-downloaded = { $peer } en a téléchargé une partie dans un fichier, qui peut subsister. Son Allod lui demande de supprimer ce fichier, mais ne peut pas le faire à sa place.
 used-downloaded = { $count ->
@@ -151,11 +151,11 @@ access-has = { $peer } reçoit { $thing } { $has-until ->
  }
 access-suspended = { $peer } a { $thing }, et ne reçoit rien de plus récent : ce que vous lui prêtez est en pause.
 access-had = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir.
-access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir, mais n’a pas encore dit avoir supprimé sa copie.
-access-untold = { $peer } ne sait pas encore que le prêt de { $thing } est fini. { $reading ->
+access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir. { $peer } n’a pas encore dit avoir supprimé sa copie.
+access-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing }. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
-   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
+   *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
  }
 access-ended-early = { $peer } a eu { $thing } et peut s’en souvenir. L’horloge de cet ordinateur a pris de l’avance, ce qui a mis fin au prêt avant le { $until }. Vous pouvez le prêter de nouveau.
 access-held = { $peer } vous prête { $thing }.
@@ -173,7 +173,7 @@ purge-untold = pas encore au courant
 purge-unconfirmed-untold = { $peer } ne le sait pas encore. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
-   *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
+   *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
  }
 purge-heard = demande reçue, sans confirmation écrite
 purge-lost = perdue à la restauration, sans confirmation

@@ -1,8 +1,8 @@
 ## Erreurs.
 
-no-such-import = Aucun fichier ajouté n’a l’identifiant { $id }.
+no-such-import = Aucun fichier importé n’a l’identifiant { $id }.
     .try = allod imports
-import-is-undone = Vous avez déjà annulé ce fichier le { $at }.
+import-is-undone = Vous avez déjà annulé cet import le { $at }.
     .try = allod imports
 node-no-own-card = { $cards ->
     [0] Il n’y a aucun contact dans ce fichier.
@@ -12,11 +12,11 @@ node-no-own-card = { $cards ->
 node-several-own-cards = Plusieurs contacts de ce fichier pourraient être vous : { $fits }.
     .try = allod import FICHIER --me, avec un fichier qui ne contient que votre carte
 node-import-too-large = Le fichier fait { $bytes } octets. Le maximum est de { $most }.
-    .try = découper le fichier, puis ajouter les parties une à une
+    .try = découper le fichier, puis importer les parties une à une
 node-import-paper-too-large = Le document fait { $bytes } octets. Le maximum est de { $most }.
     .try = le numériser de nouveau à une résolution plus basse, ou l’enregistrer en plusieurs parties
 node-import-too-many-records = Le fichier contient plus de { $most } fiches.
-    .try = découper le fichier, puis ajouter les parties une à une
+    .try = découper le fichier, puis importer les parties une à une
 node-file-stopped = Allod a renoncé à lire { $has-file ->
     [yes] { $file }
    *[no] ce fichier
@@ -29,7 +29,7 @@ node-file-stopped = Allod a renoncé à lire { $has-file ->
     .try = { $cause ->
         [memory] télécharger le fichier pour une période plus courte, ou dans un autre format
         [output] télécharger le fichier pour une période plus courte, ou dans un autre format
-       *[other] l’ajouter encore une fois ; en cas de nouvel échec, le télécharger dans un autre format
+       *[other] l’importer de nouveau ; en cas de nouvel échec, le télécharger dans un autre format
     }
 node-reader-not-started = Allod n’a pas pu lancer le processus isolé dans lequel il lit les fichiers.
     .try = fermer quelques programmes et réessayer{ SYSTEM() ->
@@ -49,9 +49,9 @@ node-import-needs-kind = Que représentent les lignes de ce fichier { $format } 
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
     .try = ajouter une première ligne qui nomme les colonnes, comme date;montant;description
-node-import-unsure = Rien de ce tableau n’a été ajouté : { $topic ->
+node-import-unsure = Ce tableau n’a pas été importé : { $topic ->
     [kind] ce sont peut-être des paiements, mais Allod n’en est pas sûr
-    [date] on ne voit pas quelle colonne donne le jour
+    [date] on ne voit pas quelle colonne donne la date
     [days] ses dates peuvent se lire de plusieurs façons
     [counterparty] on ne voit pas quelle colonne dit qui a été payé
     [amount] on ne voit pas quelle colonne donne le montant
@@ -67,16 +67,16 @@ node-import-unsure = Rien de ce tableau n’a été ajouté : { $topic ->
    *[other] vous avez demandé à le voir d’abord
  }.
     .try = allod import FICHIER --ask dans un terminal ; ou vérifier sa description, l’enregistrer sous map.toml et ajouter --map map.toml
-cli-table-unreadable = Allod ne trouve dans ce tableau aucun jour ou aucun montant qu’il sache lire.
+cli-table-unreadable = Allod ne trouve dans ce tableau aucune date ou aucun montant qu’il sache lire.
     .try = allod import FICHIER --kind document, si ce ne sont pas des paiements ; sinon indiquer date_format dans un fichier pour --map
 node-import-no-column = Le tableau n’a pas de colonne « { $column } ».
     .try = le nom tel qu’il est écrit dans le fichier
-node-import-bad-map = Le fichier donné avec --map ne se lit pas : { $why }.
+node-import-bad-map = Le fichier donné avec --map est illisible : { $why }.
     .try = echo columns.amount = \"TITRE DE LA COLONNE\" > map.toml; allod import FICHIER --map map.toml
 node-import-broken = Le JSON est abîmé à la ligne { $line }, colonne { $column } : { $fault ->
     [cut] il s’arrête au milieu
     [value] il manque une valeur
-    [separator] il manque une virgule, deux points ou un crochet fermant
+    [separator] il manque une virgule, un deux-points ou un crochet fermant
     [trailing-comma] il y a une virgule, et rien derrière
     [name] il manque un nom entre guillemets
     [number] un nombre est mal écrit
@@ -86,16 +86,16 @@ node-import-broken = Le JSON est abîmé à la ligne { $line }, colonne { $colum
     [records] il manque une liste de fiches
    *[other] ce caractère est inattendu
  }.
-    .try = l’exporter de nouveau de là où il vient ; ce fichier est abîmé ou coupé
-node-import-newer = Cet export est de la version { $version }, et votre Allod lit la version 1.
+    .try = l’exporter de nouveau depuis sa source ; ce fichier est abîmé ou coupé
+node-import-newer = Cet export est en version { $version }, et votre Allod lit la version 1.
     .try = un Allod plus récent
 node-import-nothing = { $has-skip ->
-    [yes] Aucune fiche de ce fichier ne peut être ajoutée{"\u202F"}; { import-where } : { $skip }
+    [yes] Aucune fiche de ce fichier ne peut être importée{"\u202F"}; { import-where } : { $skip }
    *[no] Aucune fiche n’a été trouvée dans { import-looks-like }
  }.
     .try = ouvrir le fichier pour voir ce qu’il contient, ou nommer son format avec --format
 cli-file-too-large = { $path } est trop gros. Le maximum est de { $mebibytes } Mio.
-    .try = découper le fichier, puis ajouter les parties une à une
+    .try = découper le fichier, puis importer les parties une à une
 cli-import-held-back = Les informations que vous prêtez n’ont pas été modifiées.
     .try = la même commande avec --yes
 cli-import-skipped = { $count } { $count ->
@@ -106,8 +106,8 @@ cli-import-skipped = { $count } { $count ->
 
 ## Affichage.
 
-table-unsure = Allod ne sait pas bien comment lire { $file }, et n’en a encore rien ajouté.
-table-asked = Rien de { $file } n’est ajouté sans votre oui.
+table-unsure = Allod ne sait pas bien comment lire { $file }, et n’en a encore rien importé.
+table-asked = Le fichier { $file } ne sera pas importé sans votre accord.
 table-cells = Le fichier commence ainsi :
 table-head-number = Colonne
 table-head-title = Titre
@@ -115,7 +115,7 @@ table-head-row = Ligne { $number }
 table-column = Colonne { $number }
 table-no-column = Aucune
 table-guess = Voici ce qu’Allod suppose :
-table-would-come = Voici ce qui serait ajouté :
+table-would-come = Voici ce qui serait importé :
 table-read = Allod a lu le tableau ainsi :
 table-read-as-before = Allod a lu le tableau comme vous l’aviez indiqué pour un précédent :
 table-correct = Si un tableau a été mal lu : { $again } --ask
@@ -134,7 +134,7 @@ table-counts = Le fichier entier compte { $paid ->
 table-type-number = Tapez son numéro
 table-type-numbers = Tapez leurs numéros, ou 0 pour aucun
 table-does-not-fit = La plupart des lignes ne se lisent pas ainsi.
-table-confirm = Les ajouter ainsi ? Tapez o pour oui, c pour corriger, n pour non :
+table-confirm = Les importer ainsi ? Tapez o pour oui, c pour corriger, n pour non :
 table-ask-kind = Que représentent les lignes ?
 table-answers-kind =
     Des paiements
@@ -142,7 +142,7 @@ table-answers-kind =
     Des relevés de compteur
     Des mesures
     Autre chose
-table-ask-date = Quelle colonne donne le jour du paiement ?
+table-ask-date = Quelle colonne donne la date du paiement ?
 table-ask-days = Dans quel ordre les dates sont-elles écrites ?
 table-answers-days =
     Le jour d’abord : 03/04 est le 3 avril
@@ -317,29 +317,29 @@ import-left-out = { $count } { $count ->
     [one] passage laissé de côté ou à vérifier :
    *[other] passages laissés de côté ou à vérifier :
  }
-import-would-reach = Cela changerait ce que { $peers } { $count ->
-    [one] a
-   *[other] ont
- } de vous :
-import-undo-would-reach = Annuler ce fichier changerait ce que { $peers } { $count ->
-    [one] a
-   *[other] ont
- } de vous :
+import-would-reach = Cela changerait les informations que { $count ->
+    [one] détient
+   *[other] détiennent
+ } { $peers } :
+import-undo-would-reach = Annuler cet import changerait les informations que { $count ->
+    [one] détient
+   *[other] détiennent
+ } { $peers } :
 import-reach-ask = Si vous dites oui, { $peers } { $count ->
-    [one] reçoit
-   *[other] reçoivent
+    [one] recevra
+   *[other] recevront
  } les nouvelles valeurs. Les changer ?
-import-held-back = Ces valeurs restent comme avant, parce que { $peers } les { $count ->
+import-held-back = Ces valeurs restent comme avant, car { $peers } les { $count ->
     [one] a
    *[other] ont
  }. Pour les changer aussi : { $again } --yes
-import-undo-held-back = Ces valeurs restent, parce que { $peers } les { $count ->
+import-undo-held-back = Ces valeurs restent, car { $peers } les { $count ->
     [one] a
    *[other] ont
  }. Pour les annuler aussi : { $again } --yes
 import-and-more = Et { $count } de plus.
 import-not-released = Elles restent comme avant.
-import-released = C’est changé.
+import-released = C’est modifié.
 import-undone = { $count } { $count ->
     [one] fiche ajoutée par ce fichier a été retirée.
    *[other] fiches ajoutées par ce fichier ont été retirées.
@@ -357,18 +357,18 @@ import-mailed = { $what ->
    *[other] entreprises de votre boîte mail
  }
 import-mailed-ask = { $what ->
-    [bills] Retirer toutes les factures et tous les papiers venus de votre boîte mail ?
+    [bills] Retirer toutes les factures et tous les documents venus de votre boîte mail ?
    *[other] Retirer toutes les entreprises venues de votre boîte mail ?
  }
 import-mailed-for-good = { $what ->
-    [bills] Les factures et papiers de votre boîte mail ne reviendront pas. Vos mails restent dans votre messagerie.
-   *[other] Les entreprises de votre boîte mail ne reviendront pas, sauf si elles vous écrivent de nouveau. Vos mails restent dans votre messagerie.
+    [bills] Les factures et documents de votre boîte mail ne reviendront pas. Vos e-mails restent dans votre messagerie.
+   *[other] Les entreprises de votre boîte mail ne reviendront pas, sauf si elles vous écrivent de nouveau. Vos e-mails restent dans votre messagerie.
  }
 import-mailed-undone = { $count } { $count ->
     [one] fiche venue de votre boîte mail a été retirée.
    *[other] fiches venues de votre boîte mail ont été retirées.
  }
-import-nothing-to-undo = Ce fichier n’avait rien changé ; il n’y a rien à annuler.
+import-nothing-to-undo = Cet import n’avait rien changé ; il n’y a rien à annuler.
 import-progress = { $percent } % lus
 import-more-skipped = Et { $count } de plus : allod import { SHELL($file) } { $is_told ->
     [0] {""}
@@ -379,8 +379,8 @@ import-where = { $place ->
     [item] élément { $item }
     [record] fiche { $item }
     [record-field] fiche { $item }, { $field }
-    [about] à propos de { $field }
-    [row-of] la ligne de { $field }
+    [about] concernant { $field }
+    [row-of] la ligne pour { $field }
     [list] la liste « { $field } »
     [sheet] la feuille « { $field } »
     [others] autres mesures
@@ -398,9 +398,9 @@ import-looks-like = { $looks_like ->
     [old-office] un ancien document de bureautique
     [empty] un fichier vide
     [binary] des données binaires
-    [mail] une boîte de courrier
+    [mail] une boîte mail
     [damaged] une archive ou un classeur abîmé, ou protégé par un mot de passe
-    [too-large] trop gros une fois décompressé
+    [too-large] un fichier trop gros une fois décompressé
     [invitation] une invitation
     [markup] du XML ou du HTML
     [plain-text] du texte simple
@@ -414,7 +414,7 @@ import-looks-like = { $looks_like ->
  }
 import-skip-above-header = est au-dessus de la ligne qui nomme les colonnes
 import-skip-header-again = nomme de nouveau les colonnes
-import-skip-other-table = un autre tableau commence ici ; tout est ignoré jusqu’à la ligne { $last_line }. Pour l’ajouter, mettez-le dans un fichier à part
+import-skip-other-table = un autre tableau commence ici ; tout est ignoré jusqu’à la ligne { $last_line }. Pour l’importer, mettez-le dans un fichier à part
 import-skip-units = donne les unités des colonnes
 import-skip-total = est un total
 import-skip-balance = donne un solde, et non une opération
@@ -427,13 +427,13 @@ import-skip-short-row = a { $cells } { $cells ->
    *[other] cellules
  } là où l’en-tête en a { $columns } ; celles qui manquent comptent comme vides
 import-skip-stays-text = « { $column } » ne se lit ni comme un nombre ni comme une date, et reste du texte
-import-skip-broken-letter = une lettre est abîmée ; le reste de la ligne a été lu
+import-skip-broken-letter = un caractère est abîmé ; le reste de la ligne a été lu
 import-skip-balance-gap = le solde ne concorde pas avec la ligne précédente ; il manque peut-être une opération
 import-skip-short-end = est plus courte que les paiements, et a été prise pour un solde
 import-skip-reversal = n’a pas le même signe que les montants semblables, et compte donc comme une annulation
 import-skip-balances-unrelated = les soldes ne concordent pas avec les montants ; il manque peut-être des opérations
 import-skip-open-quote = un guillemet s’ouvre ici et ne se ferme jamais
-import-skip-open-quotes = un guillemet s’ouvre ici et ne se ferme jamais ; sauté jusqu’à la ligne { $last_line }
+import-skip-open-quotes = un guillemet s’ouvre ici et ne se ferme jamais ; tout est ignoré jusqu’à la ligne { $last_line }
 import-skip-other-width = a { $cells } { $cells ->
     [one] cellule
    *[other] cellules
@@ -453,8 +453,8 @@ import-skip-no-object = est { $noun ->
    *[other] autre chose
  }, et non un objet
 import-skip-other-list = { $count ->
-    [one] contient 1 chose d’une autre sorte
-   *[other] contient { $count } choses d’une autre sorte
+    [one] contient 1 élément d’un autre type
+   *[other] contient { $count } éléments d’un autre type
  } que « { $taken } », dont les éléments ont été lus
 import-skip-no-record = n’a pas de « record » de la forme genre/id, ou pas de « fields »
 import-skip-other-kind = est du genre { $kind }, et seul { $wanted } était demandé
@@ -472,25 +472,25 @@ import-skip-outside-cards = { $lines ->
  }
 import-skip-property-too-large = la propriété a { $bytes } octets ; le maximum est de { $most }
 import-skip-no-colon = n’a pas de deux-points ; ce n’est pas une propriété
-import-skip-unreadable = la valeur de { $property } ne se lit pas
+import-skip-unreadable = la valeur de la propriété { $property } est illisible
 import-skip-record-full = { $property } : une fiche a { $most } informations au plus
 import-skip-not-chosen = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : un client ({ $id }) a pu choisir ce nom lui-même ; vérifiez qui il est, attribuez-lui son compte avec allod peers account, puis ajoutez de nouveau le fichier
+ } de côté : un client ({ $id }) a pu choisir ce nom lui-même ; vérifiez qui il est, attribuez-lui son compte avec allod peers account, puis importez de nouveau le fichier
 import-skip-several-peers = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peers account ou allod peers rename, puis ajoutez de nouveau le fichier
+ } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peers account ou allod peers rename, puis importez de nouveau le fichier
 import-skip-about-other = retenue : { $about ->
     [nobody] cette fiche ne concerne personne
     [everybody] cette fiche concerne tout le monde
    *[other] cette fiche concerne { $about }
- }, et la ligne ne dit pas la même chose ; si la fiche a tort, corrigez-la avec allod set { SHELL($record) } --about, puis ajoutez de nouveau le fichier
+ }, et la ligne ne dit pas la même chose ; si la fiche est inexacte, corrigez-la avec allod set { SHELL($record) } --about, puis importez de nouveau le fichier
 import-skip-no-peer = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
- } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod invite --account, puis ajoutez de nouveau le fichier
+ } de côté : aucun client n’a ce compte ou ce nom ; reliez-vous avec allod invite --account, puis importez de nouveau le fichier
 import-skip-other-measure = { $count } { $count ->
     [one] entrée
    *[other] entrées
@@ -504,8 +504,8 @@ import-skip-more = { $count } de plus { $count ->
     [one] a été laissée
    *[other] ont été laissées
  } de côté pour des raisons semblables
-import-skip-reserved = pourrait modifier vos règles, vos conditions, vos lettres ou vos corrections de paiements ; si ce fichier vient de vous, ajoutez-le de nouveau avec allod import et --me ou --kind { $kind }
-import-skip-pending = n’est pas encore comptabilisée ; un prochain fichier l’apportera
+import-skip-reserved = pourrait modifier vos règles, vos conditions, vos lettres ou vos corrections de paiements ; si ce fichier vient de vous, importez-le de nouveau avec allod import et --me ou --kind { $kind }
+import-skip-pending = n’est pas encore comptabilisée ; elle figurera dans un prochain fichier
 import-skip-cut-off = le fichier est coupé ou abîmé à cet endroit
 import-skip-other-thing = ouvre une partie qu’Allod ne lit pas ({ $what })
 import-skip-no-zone = l’heure n’a pas de fuseau connu ; elle est gardée comme texte
@@ -547,7 +547,7 @@ import-from-health = Récupérer vos pas, votre sommeil, votre poids et votre po
 import-how-health =
     Sur votre iPhone, ouvrez l’app Santé. Touchez votre photo en haut, puis Exporter toutes les données Santé.
     Envoyez l’archive sur cet ordinateur. Avec AirDrop ou un câble, elle ne passe par aucune autre entreprise.
-    Ajoutez l’archive telle quelle. Sa taille n’a pas d’importance, et la suivante n’ajoute que ce qui est nouveau.
+    Importez l’archive telle quelle. Sa taille n’a pas d’importance, et la suivante n’ajoute que ce qui est nouveau.
 import-from-orders = Récupérer vos commandes chez Amazon
 import-how-orders =
     Ouvrez Votre compte, puis Demander vos données. Choisissez Vos commandes.
@@ -560,22 +560,22 @@ export-done = { $count } { $count ->
 export-needs-kind = Un fichier CSV ne contient qu’une sorte de fiches.
     .try = allod export --format csv --kind transaction
 export-no-day = { $path } n’a pas de date et n’est pas exporté.
-export-nothing = Vous n’avez pas de telles fiches à vous. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
-no-imports = Vous n’avez encore ajouté aucun fichier.
+export-nothing = Aucune de vos propres fiches ne correspond. Ce que d’autres vous prêtent est à eux, et n’est pas exporté.
+no-imports = Vous n’avez encore importé aucun fichier.
 
 ## Aide.
 
-help-import = Ajoute des fichiers, sans créer de doublons
+help-import = Importe des fichiers, sans créer de doublons
 help-import-file = Fichiers, dossiers ou archives ZIP : relevés bancaires, contacts, compteurs, agendas, commandes, tableaux, JSON
 help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
-help-import-undo = Annuler un fichier, sauf ce qui a changé depuis ; allod imports donne les identifiants
+help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod imports donne les identifiants
 help-import-yes = Modifier aussi les informations que vous prêtez
 help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
-help-imports = Liste les fichiers ajoutés, du plus récent au plus ancien
+help-imports = Liste les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
-help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar ou orders
+help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar, orders, health ou mail
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
 help-import-ask = Montrer comment un tableau de paiements est lu, et me laisser corriger d’abord

@@ -11,8 +11,8 @@ help-query-sql = Un seul SELECT, tel que SQLite le comprend
 help-query-more = Chaque sorte de fiche est une table et chaque information une colonne, id en premier. sum() est exact, sauf dans une requête avec OVER. Pour voir les tables : allod query "SELECT sql FROM sqlite_schema"
 help-insights = Montre vos dépenses, votre consommation et ce qui se renouvelle
 help-insights-what = spend (dépenses), income (revenus), left-out (hors dépenses), renews (contrats), energy, steps (pas), sleep (sommeil), weight (poids), pulse (pouls), ou le nom d’une entreprise [par défaut : spend]
-help-insights-since = Le premier jour : une date, ou une durée écoulée (90d)
-help-insights-until = Le dernier jour
+help-insights-since = La date de début, ou une durée écoulée (90d)
+help-insights-until = La date de fin
 help-insights-by = day (jour), month (mois) ou year (année) [par défaut : month ; year pour une entreprise]
 help-insights-more = { insights-guessed } { insights-left-out-guessed } Chaque devise est additionnée à part.
 
@@ -34,14 +34,14 @@ query-nothing = Aucune ligne ne correspond.
 insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
 insights-none-income = Allod n’a trouvé aucun revenu dans vos relevés.
 insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
-insights-none-steps = Aucun pas n’est encore enregistré. Pour les récupérer sur un iPhone : allod import --how health. Ou ajoutez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
+insights-none-steps = Aucun pas n’est encore enregistré. Pour les récupérer sur un iPhone : allod import --how health. Ou importez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
 insights-none-sleep = Aucune nuit n’est encore enregistrée. Pour les récupérer sur un iPhone : allod import --how health
 insights-none-weight = Aucun poids n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
 insights-none-pulse = Aucun pouls n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
-insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à mettre de côté.
+insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à exclure.
 insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
-insights-empty = Ajoutez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
+insights-empty = Importez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
 insights-no-readings = Il n’y a pas encore de relevés de compteur. Vous pouvez les télécharger sur le site de votre fournisseur.
 
 ## Spending
@@ -74,8 +74,8 @@ insights-total-income = Vous avez reçu { $amount } en { $count ->
         [one] un versement
        *[other] { $count } versements
     }.
-insights-income = Ce qui est rentré
-insights-by-company = Qui a reçu le plus
+insights-income = Entrées d’argent
+insights-by-company = Qui vous avez payé le plus
 insights-by-payer = Qui vous a versé le plus
 insights-all-companies = Voir toute la liste
 insights-open-to-correct = Ouvrez-en une pour corriger ses paiements.
@@ -84,13 +84,13 @@ insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
 insights-by-category = Où est allé l’argent
 insights-guessed = Les catégories sont déduites des libellés de votre banque.
-insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Ajoutez le relevé de cette carte pour voir vos achats.
+insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Importez le relevé de cette carte pour voir vos achats.
 insights-left-out = Hors dépenses
 insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.
 insights-nothing-spent = Aucun de ces paiements ne compte comme une dépense
 insights-future = { $count ->
         [one] Un paiement de { $amount } porte une date à venir. Il comptera à partir de ce jour-là.
-       *[other] { $count } paiements, { $amount } en tout, portent une date à venir. Chacun comptera à partir de son jour.
+       *[other] { $count } paiements, { $amount } en tout, portent une date à venir. Chacun comptera à partir de sa date.
     }
 insights-skipped = { $count ->
         [one] Une fiche n’entre
@@ -109,7 +109,7 @@ insights-week-count = { $count ->
 insights-week-most = La plus grosse part est allée à { $name }.
 insights-stale-title = Allod ne connaît aucune dépense après le { $day }
 insights-was-expected = était prévu le { $day }
-insights-stale = Ajoutez un relevé plus récent pour voir la suite.
+insights-stale = Importez un relevé plus récent pour voir la suite.
 
 ## Contracts
 
@@ -141,27 +141,27 @@ insights-price-weeks = { $amount } { $weeks ->
         [1] par semaine
        *[other] toutes les { $weeks } semaines
     }
-insights-price-paused = { $amount } par mois, { $count } fois par an
-insights-end-it = Écrire pour résilier
+insights-price-paused = { $amount } par mois ({ $count } fois par an)
+insights-end-it = Résilier le contrat
 insights-cancelled = Vous avez résilié un contrat avec { $name }
 insights-cancelled-short = résilié
 insights-cancelled-when = Votre résiliation date du { $sent }.{ $has-last ->
-        [yes] { " " }Le dernier jour est { $sure ->
+        [yes] { " " }La date de fin est { $sure ->
             [1] le { $last }
            *[0] sans doute le { $last }
         }.
        *[no] { "" }
     }
-insights-debit-late = { $name } a prélevé { $amount } le { $day }, après le dernier jour du contrat
+insights-debit-late = { $name } a prélevé { $amount } le { $day }, après la fin du contrat
 insights-debit-since = { $name } a prélevé { $amount } le { $day }, après votre résiliation
 insights-debit-check = C’est peut-être la dernière facture. Sinon, demandez un remboursement, ou demandez à votre banque de bloquer ces paiements.
 insights-notice-debit = Un contrat résilié a encore été prélevé.
 insights-keep = Je le garde
 insights-kept = Vous gardez { $name }. Allod vous préviendra avant le renouvellement suivant.
 page-kind-renewal = Contrats que vous gardez
-insights-dearer = { $name } a augmenté
+insights-dearer = { $name } : le prix a augmenté
 insights-dearer-by = <b>{ $amount } de plus</b> par an
-insights-dearer-why = Vous payez { $price } depuis le { $day }. Avant, c’était { $before }.
+insights-dearer-why = Le prix est passé de { $before } à { $price } le { $day }.
 insights-dearer-title = Ce qui a augmenté
 insights-dearer-count = et { $count } { $count ->
         [one] a
@@ -174,9 +174,9 @@ insights-all-cost = { $count ->
        *[other] Ces { $count } paiements vous coûtent
     } environ { $amount } par mois.
 insights-all-caption = Classés par coût annuel
-insights-notice = Une chose cette semaine
+insights-notice = Du nouveau cette semaine
 insights-notice-renews = Un contrat se renouvelle le { $day }.
-insights-notice-dearer = Un contrat a augmenté.
+insights-notice-dearer = Le prix d’un contrat a augmenté.
 insights-found = Allod a trouvé { $count ->
         [one] un paiement régulier
        *[other] { $count } paiements réguliers
@@ -188,7 +188,7 @@ insights-found-others = { $count ->
     }
 insights-found-guessed = Allod devine ces contrats d’après le rythme de vos paiements.
 insights-found-see = Tout voir, avec les prochaines échéances
-insights-found-next = C’est deviné d’après le rythme de vos paiements. Pour voir les échéances : allod insights renews
+insights-found-next = C’est une supposition, d’après le rythme de vos paiements. Pour voir les échéances : allod insights renews
 insights-found-waiting = Allod cherche encore vos contrats.
 
 ## One company
@@ -233,7 +233,7 @@ insights-against-line = { $amount } en { $year } contre { $before } un an plus t
         [one] le seul jour relevé
        *[other] les { $days } jours relevés
     } les deux années.
-insights-one-year = Ajoutez les relevés de l’année précédente : Allod comparera les deux.
+insights-one-year = Importez les relevés de l’année précédente : Allod comparera les deux.
 insights-pairs = Pour chaque mois : { $before } à gauche, { $year } à droite.
 insights-sources = D’où viennent ces chiffres
 page-kind-steps = Pas
@@ -244,8 +244,8 @@ page-label-sleep-hours_in_bed = Heures au lit
 page-label-health-device = Type d’appareil
 insights-health-title = Vos pas, votre sommeil, votre poids et votre pouls
 insights-health-see = Voir vos pas, votre sommeil, votre poids et votre pouls
-insights-health-lead = Tout cela est sensible : chaque information demande son propre oui avant d’être prêtée. Vous pouvez prêter le chiffre d’un jour sans les mesures dont il provient.
-insights-health-empty = Ajoutez un export de l’app Santé d’Apple, et vous verrez ici chaque journée.
+insights-health-lead = Tout cela est sensible : chaque information n’est prêtée qu’avec un accord distinct de votre part. Vous pouvez prêter le chiffre d’un jour sans les mesures dont il provient.
+insights-health-empty = Importez un export de l’app Santé d’Apple, et vous verrez ici chaque journée.
 insights-health-periods = Périodes
 insights-health-by-day = Par jour
 insights-health-by-month = Par mois
@@ -288,7 +288,7 @@ insights-column-month = Mois
 insights-column-year = Année
 insights-column-spent = Dépensé
 insights-column-amount = Quantité
-insights-column-why = Ce que cela semble être
+insights-column-why = Nature supposée
 insights-column-sum = Montant
 insights-column-before = Un an plus tôt
 insights-column-category = Catégorie

@@ -13,21 +13,21 @@ verify-ok = The history is intact ({ $count } { $count ->
 way-sent = sent
 way-received = received
 verify-missing = Entry { $seq } of log { $log } with { $peer } is missing.
-verify-broken = Entry { $seq } of log { $log } with { $peer } does not follow the one before it.
-verify-signature = The signature of entry { $seq } in log { $log } with { $peer } is wrong.
-verify-body = The content of entry { $seq } in log { $log } with { $peer } cannot be decrypted, or was changed.
-verify-head = Log { $log } with { $peer } does not end where it should, at entry { $seq }.
+verify-broken = Entry { $seq } of log { $log } with { $peer } doesn't follow on from the one before it.
+verify-signature = The signature on entry { $seq } of log { $log } with { $peer } is wrong.
+verify-body = The content of entry { $seq } in log { $log } with { $peer } can't be decrypted or has been changed.
+verify-head = Log { $log } with { $peer } doesn't end where it should, at entry { $seq }.
 verify-fork = You and { $peer } have different histories after entry { $seq } of log { $log }.
-verify-counts = The database does not have the expected number of records ({ $seq }).
+verify-counts = The database doesn't have the expected number of records ({ $seq }).
 
 ## Events and history.
 
-log-unreadable = sent a message that this version of Allod cannot read (kind { $kind })
-log-unknown = sent a message that needs a newer Allod (kind { $kind })
+log-unreadable = sent a message that this version of Allod can't read (kind { $kind })
+log-unknown = sent a message that needs a newer version of Allod (kind { $kind })
 
 ## Help.
 
 help-log = Shows the history of your exchanges, without the values
-help-log-since = Start this long ago (24h), on this date, or at this RFC 3339 time
+help-log-since = Start from this long ago (24h), this date or this RFC 3339 time
 help-log-follow = Keep showing new entries
-help-log-verify = Check that the history is complete and signed; exit with 7 if not
+help-log-verify = Check that the history is complete and signed; exit with code 7 if not

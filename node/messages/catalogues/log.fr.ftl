@@ -1,6 +1,6 @@
 ## Erreurs.
 
-cli-log-not-whole = L’historique est abîmé.
+cli-log-not-whole = L’historique est endommagé.
     .try = allod doctor
 
 ## Affichage.
@@ -17,13 +17,13 @@ verify-broken = L’entrée { $seq } du journal { $log } avec { $peer } ne suit 
 verify-signature = La signature de l’entrée { $seq } du journal { $log } avec { $peer } est fausse.
 verify-body = Le contenu de l’entrée { $seq } du journal { $log } avec { $peer } est illisible ou a été modifié.
 verify-head = Le journal { $log } avec { $peer } ne finit pas où il devrait, à l’entrée { $seq }.
-verify-fork = Votre historique et celui de { $peer } divergent après l’entrée { $seq } du journal { $log }.
+verify-fork = { $peer } et vous n’avez plus le même historique après l’entrée { $seq } du journal { $log }.
 verify-counts = La base ne contient pas le nombre de fiches attendu ({ $seq }).
 
 ## Événements et historique.
 
 log-unreadable = a envoyé un message que cette version d’Allod ne sait pas lire (type { $kind })
-log-unknown = a envoyé un message qui demande un Allod plus récent (type { $kind })
+log-unknown = a envoyé un message qui nécessite une version plus récente d’Allod (type { $kind })
 
 ## Aide.
 

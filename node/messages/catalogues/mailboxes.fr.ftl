@@ -6,8 +6,8 @@ node-mail-bad-setting = { $what ->
     [smtp] Indiquez le serveur d’envoi comme smtps://smtp.post.example:465.
     [user] Un identifiant compte de 1 à 254 caractères, sans accents.
     [password] Le mot de passe doit tenir sur une ligne, et ne pas être vide.
-    [ca] Ce n’est pas un certificat PEM d’au plus 16 Kio, sans sa clé.
-   *[every] La pause entre deux relèves doit durer entre une seconde et 30 jours.
+    [ca] Il faut un certificat PEM d’au plus 16 Kio, sans sa clé.
+   *[every] L’intervalle entre deux relèves doit être compris entre une seconde et 30 jours.
  }
     .try = allod mail add --help
 node-mail-no-mailbox = Allod ne lit pas la boîte { $mailbox }.
@@ -24,7 +24,7 @@ node-mail-no-smtp = Allod ne connaît pas de serveur d’envoi pour { $mailbox }
     .try = allod mail add { $mailbox } --smtp smtps://SERVEUR
 node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe de la boîte { $mailbox }. Beaucoup de fournisseurs demandent un mot de passe à part pour les logiciels, à créer dans les réglages de votre compte.
     .try = cherchez une faute de frappe, puis de nouveau allod mail add { $mailbox }
-node-mail-needs-oauth = Le fournisseur de la boîte { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod n’a pas. Installez le logiciel Thunderbird, ajoutez-y votre compte, et laissez Allod lire son dossier.
+node-mail-needs-oauth = Le fournisseur de la boîte { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod ne prend pas en charge. Installez le logiciel Thunderbird, ajoutez-y votre compte, et laissez Allod lire son dossier.
     .try = allod collect add DOSSIER, avec le dossier ImapMail du dossier de profil de Thunderbird
 node-mail-untrusted = Le certificat du serveur { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de la boîte { $mailbox }.
     .try = vérifiez le nom du serveur et la date de cet ordinateur ; pour votre propre serveur, indiquez son autorité avec --ca FICHIER
@@ -56,7 +56,7 @@ mailbox-ask-password = Mot de passe de la boîte { $mailbox } :
 mailbox-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }. Allod n’en a besoin que cette fois : vous pouvez le retirer ensuite.
 mailbox-added = Allod lit maintenant { $mailbox } tant qu’il est ouvert. La première lecture peut prendre quelques minutes.
 mailbox-added-again = Allod lit de nouveau { $mailbox }, et reprend où il s’était arrêté.
-mailbox-removed = Allod ne lit plus { $mailbox }, et a oublié son mot de passe. Ce qui en est venu reste.
+mailbox-removed = Allod ne lit plus { $mailbox }, et a oublié son mot de passe. Ce qui a déjà été importé est conservé.
 mailbox-none = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
 mailbox-column-address = Boîte mail
 mailbox-column-state = État
@@ -71,14 +71,14 @@ mailbox-refused-why = Le fournisseur a refusé le mot de passe de la boîte { $m
     .try = allod mail add { $mailbox }
 mailbox-untrusted-why = Le serveur de la boîte { $mailbox } n’a pas pu prouver son identité. Allod ne lui a donc pas envoyé votre mot de passe. Cela arrive souvent sur le Wi-Fi d’un hôtel ou d’un train.
     .try = allod mail sync, sur un autre réseau
-mailbox-unreachable-why = Le serveur de la boîte { $mailbox } ne répond pas correctement. Allod réessaie de lui-même.
+mailbox-unreachable-why = Le serveur de la boîte { $mailbox } ne répond pas correctement. Allod réessaie automatiquement.
     .try = allod mail sync
 
 ## The page.
 
 page-mailbox-title = Votre boîte mail
-page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite toutes seules.
-page-mailbox-lead-after = Tant qu’Allod est ouvert, vos factures, les entreprises qui vous écrivent et leurs réponses arrivent toutes seules.
+page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite automatiquement.
+page-mailbox-lead-after = Tant qu’Allod est ouvert, vos factures, les entreprises qui vous écrivent et leurs réponses arrivent automatiquement.
 page-mailbox-connected = Déjà en place : { $mailboxes }.
 page-mailbox-see = Voir vos boîtes mail
 page-mailbox-add = Relier une boîte mail
@@ -116,7 +116,7 @@ page-mailbox-read = { $count ->
 page-mailbox-last = Dernière lecture : { $when }.
 page-mailbox-fails = Allod ne peut pas lire { $mailbox }
 page-mailbox-notice = Allod ne peut pas lire votre boîte mail.
-page-mailbox-notice-line = Aucune facture et aucune réponse n’en arrive pour le moment.
+page-mailbox-notice-line = Aucune facture ni aucune réponse n’en est importée pour le moment.
 
 ## Help.
 
@@ -128,8 +128,8 @@ help-mail-add-smtp = Le serveur d’envoi : smtps://SERVEUR:PORT, ou smtp:// pou
 help-mail-add-user = L’identifiant, si ce n’est pas l’adresse
 help-mail-add-password-file = Lit le mot de passe de la boîte dans ce fichier
 help-mail-add-ca = Ne se fie qu’à l’autorité de certification de ce fichier PEM, pour cette seule boîte
-help-mail-add-every = La pause entre deux relèves ; 15m par défaut
+help-mail-add-every = L’intervalle entre deux relèves ; 15m par défaut
 help-mail-add-yes = Envoie le mot de passe aux serveurs sans demander d’abord
 help-mail-list = Liste les boîtes mail, avec leur état
-help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui en est venu reste
+help-mail-remove = Cesse de lire une boîte mail et oublie son mot de passe ; ce qui a déjà été importé est conservé
 help-mail-remove-address = Une adresse que montre allod mail list

@@ -1,74 +1,74 @@
 ## Errors.
 
-market-server-bad-round = A round lasts from one second to one hour.
+market-server-bad-round = A round must last between one second and one hour.
     .try = add --round 10m
-market-server-bad-country = "{ $name }" is not the code of a country.
-    .try = write its two letters, as in --country FR,BE
-market-server-bad-category = "{ $name }" is not a category.
+market-server-bad-country = "{ $name }" isn't a country code.
+    .try = use two letters, as in --country FR,BE
+market-server-bad-category = "{ $name }" isn't a category.
     .try = use energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
-market-server-bad-gossip = "{ $name }" is not an address to listen on for other markets.
+market-server-bad-gossip = "{ $name }" isn't an address to listen on for other markets.
     .try = add --gossip /ip4/0.0.0.0/tcp/4100
-market-server-bad-ban = "{ $name }" is no domain, no wish and no address of a market.
+market-server-bad-ban = "{ $name }" isn't a domain, a quote request or a market address.
     .try = write it like shop.example, i-4k7m2p9x or https://market.example
-market-server-running = A market already runs from { $home }.
+market-server-running = A market is already running from { $home }.
     .try = stop it first, or give this one its own folder with --home
-market-server-other-home = { $home } is the Allod of a person or a company. A market needs a folder of its own.
-    .try = name another folder with --home
+market-server-other-home = { $home } holds a person's or company's Allod. A market needs its own folder.
+    .try = choose another folder with --home
 market-server-no-home = No market has run from { $home }.
-    .try = add the --home that you gave to allod market serve
-market-server-other-url = { $home } belongs to the market { $name }, and its wishes name that address.
-    .try = give that address to --url, or start a new market in another folder with --home
-market-server-newer = A newer Allod has written the market in { $home }.
-    .try = install the newest Allod
-market-server-database = The market's database in { $home } could not be used: { $why }.
-    .try = check the disk; if the file is damaged, move the folder away and start again, and people will post again what was lost
-market-server-port-taken = Another program already listens on { $name }.
+    .try = add the --home you used with allod market serve
+market-server-other-url = { $home } belongs to the market { $name }, and its quote requests refer to that address.
+    .try = use that address with --url, or start a new market in another folder with --home
+market-server-newer = The market in { $home } was saved by a newer version of Allod.
+    .try = install the latest version of Allod
+market-server-database = The market's database in { $home } couldn't be used: { $why }.
+    .try = check the disk; if the file is damaged, move the folder elsewhere and start again, and people will repost what was lost
+market-server-port-taken = Another program is already listening on { $name }.
     .try = stop that program, or choose another port
 market-server-not-listening = The market can't listen on { $name }: { $why }.
-    .try = use an address of this computer, and a port above 1023
-market-server-itself = That is this market's own address.
-    .try = name another market
-market-server-too-many-links = A market is linked with { $most } others at most.
+    .try = use one of this computer's addresses and a port above 1023
+market-server-itself = That's this market's own address.
+    .try = enter another market
+market-server-too-many-links = A market can only be linked to { $most } others.
     .try = allod market link
-market-server-no-such-link = You have not named the market { $name }.
+market-server-no-such-link = You haven't added a link to the market { $name }.
     .try = allod market link
-market-server-no-such-wish = No wish on the boards begins with { $name }, or several do.
-    .try = give the wish's whole id
-market-server-no-such-ban = { $name } is not banned here.
+market-server-no-such-wish = { $name } matches no quote request on the boards, or more than one.
+    .try = enter the quote request's full id
+market-server-no-such-ban = { $name } isn't banned here.
     .try = allod market ban
 
 ## Results.
 
-market-server-ready = The market { $name } is open. It listens on { $address }.
+market-server-ready = The market { $name } is open and listening on { $address }.
 market-server-banned = { $name } is banned from this market. { $count ->
-    [0] Nothing of it was here.
+    [0] There was nothing to remove.
     [one] One message was removed.
    *[other] { $count } messages were removed.
  }
-market-server-lifted = { $name } is no longer banned. What was removed returns when it is posted or passed on again.
+market-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it's posted or passed on again.
 market-server-no-bans = Nothing is banned here.
-market-server-no-links = This market is linked with no other.
+market-server-no-links = This market isn't linked to any others.
 market-server-link = { $state ->
     [linked] { $name } is linked. The two markets share their boards.
-    [one_sided] { $name } does not let this market in. Nothing is shared until its operator names yours too.
-    [idle] { $name } is named, but nothing is shared until your market runs with --gossip.
-   *[unreachable] { $name } does not answer, or runs without --gossip. Your market keeps trying.
+    [one_sided] { $name } hasn't accepted this market. Nothing is shared until its operator adds yours too.
+    [idle] { $name } has been added, but nothing is shared until your market runs with --gossip.
+   *[unreachable] { $name } isn't responding, or is running without --gossip. Your market will keep trying.
  }
 
 ## Help.
 
 help-market-serve = Runs a market, behind your own HTTPS proxy
-help-market-serve-url = The address at which people reach it, such as https://market.example
+help-market-serve-url = The address people use to reach it, such as https://market.example
 help-market-serve-listen = Where it listens for the proxy, such as 127.0.0.1:8400
-help-market-serve-round = New wishes appear together, once in this time; 10m unless you say, and 1h at most
-help-market-serve-size = It takes nothing new once it holds this many MiB; 16384 unless you say
+help-market-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
+help-market-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
 help-market-serve-gossip = Where it listens for linked markets, such as /ip4/0.0.0.0/tcp/4100
-help-market-serve-country = Carry only the boards of these countries
-help-market-serve-category = Carry only the boards of these categories
-help-market-ban = Bans a domain, a wish or another market from the market that you run
-help-market-ban-what = A domain with all below it, a wish's id, or a market's https:// address; without it, lists the bans
-help-market-ban-undo = End this ban
-help-market-link = Shares the boards of your market with another, once its operator names yours too
-help-market-link-url = The other market's address; without it, lists the links
+help-market-serve-country = Only host the boards for these countries
+help-market-serve-category = Only host the boards for these categories
+help-market-ban = Bans a domain, a quote request or another market from the market you run
+help-market-ban-what = A domain (with its subdomains), a quote request's id, or a market's https:// address; leave out to list the bans
+help-market-ban-undo = Lift this ban
+help-market-link = Shares your market's boards with another market, once its operator adds yours too
+help-market-link-url = The other market's address; leave out to list the links
 help-market-unlink = Stops sharing boards with another market
-help-market-unlink-url = An address that allod market link shows
+help-market-unlink-url = An address listed by allod market link

@@ -27,7 +27,7 @@ node-markets-not-agreed = Cette invitation passe par { $markets }, qu’Allod ne
 node-markets-inviter-silent = Personne n’a répondu, ni directement ni par { $markets }.
     .try = vérifier que l’Allod d’en face est ouvert et son code encore valable, et que cet ordinateur est en ligne
 node-markets-inviter-needs = Personne n’a répondu aux adresses de cette invitation. Elles ne valent que dans un même réseau : entre deux domiciles, il faut un marché.
-    .try = vérifier que allod invite tourne encore en face ; si la personne est ailleurs, elle tape allod market add URL et vous invite de nouveau
+    .try = vérifier que la commande allod invite tourne encore en face ; si la personne est ailleurs, elle tape allod market add URL et vous invite de nouveau
 node-markets-code-needs = Personne n’a répondu à l’adresse de ce code. Elle ne vaut que sur le réseau de l’entreprise : depuis ailleurs, il lui faut un marché.
     .try = utiliser le Wi-Fi de l’entreprise, ou la prévenir
 node-markets-not-allowed = Allod ne contacte pas { $market } : c’est quelqu’un d’autre qui l’a indiqué, et son adresse n’est pas publique.
@@ -46,7 +46,7 @@ node-markets-banned = Les responsables du marché { $market } l’ont interdit.
     .try = demandez-leur pourquoi, ou prenez un autre marché : allod market add URL
 node-markets-lacks = Le marché { $market } n’a pas d’endroit où le déposer. Le destinataire est peut-être parti, ou ce marché ne couvre pas cette catégorie dans ce pays.
     .try = allod markets
-node-markets-over = Selon le marché { $market }, ce souhait ou cette offre a pris fin.
+node-markets-over = Selon le marché { $market }, cette demande de devis ou cette offre a pris fin.
     .try = consultez de nouveau la liste
 node-markets-refused = Le marché { $market } n’a pas accepté ce message.
     .try = vérifiez l’horloge de cet ordinateur, et qu’Allod est à jour : allod doctor
@@ -55,14 +55,14 @@ node-markets-failed = Le marché { $market } a une panne de son côté.
 
 ## Sortie.
 
-markets-sees = Le marché voit votre adresse internet, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
-markets-sees-proxy = Le marché voit l’adresse internet de votre proxy, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
+markets-sees = Le marché voit votre adresse IP, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
+markets-sees-proxy = Le marché voit l’adresse IP de votre proxy, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
 markets-add-ask = Contacter { $market }, et l’utiliser désormais ?
 markets-added = Vous utilisez maintenant { $market }. On peut vous joindre par ce marché quand on ne le peut pas directement.
-markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les souhaits : allod intents
+markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les demandes de devis : allod intents
 markets-removed = { $market } ne fait plus partie de vos marchés. Les relations qui n’étaient joignables que là ne reçoivent plus rien de vous, même quand vous reprenez quelque chose.
 markets-cut-off = C’était votre seul marché en commun avec { $peers }. Sauf liaison directe, plus rien ne passe entre vous tant que vous ne l’ajoutez pas de nouveau.
-markets-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut y rester lisible jusqu’à la fin du délai, même si vous le reprenez.
+markets-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut rester lisible de leur côté jusqu’à l’expiration du prêt, même si vous le reprenez.
 markets-removed-selling = Vos offres restent sur ce marché jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce marché de nouveau.
 markets-none-own = Vous n’avez ajouté aucun marché vous-même. Pour en ajouter un : allod market add URL
 markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont l’invitation l’indiquait. Cela cesse quand vous mettez fin à la relation (allod forget) et que l’autre côté l’a appris.
@@ -80,22 +80,22 @@ markets-column-shared = Marchés en commun
 markets-accept-names = À défaut de liaison directe, cette invitation passe par { $count ->
     [one] le marché { $markets }. Il voit
    *[other] les marchés { $markets }. Ils voient
- } votre adresse internet et les moments où vous échangez, mais pas ce que vous prêtez.
+ } votre adresse IP et les moments où vous échangez, mais pas ce que vous prêtez.
 markets-accept-ask = Continuer ?
 markets-told-kept = { $count ->
     [one] { $peers } ne l’a pas encore reçu. Un marché dit le garder, scellé, jusqu’à son retour.
    *[other] { $peers } ne l’ont pas encore reçu. Un marché dit le garder, scellé, jusqu’à leur retour.
  }
-markets-reach-direct = Vous avez une adresse publique : on peut vous appeler directement, sauf si un pare-feu l’empêche.
+markets-reach-direct = Vous avez une adresse publique : on peut vous joindre directement, sauf si un pare-feu l’empêche.
 markets-reach-market = On vous joint par un marché quand on ne le peut pas directement.
-markets-reach-none = Personne ne peut vous appeler hors de votre réseau. Vous pouvez tout de même appeler les entreprises. Pour vous relier à un autre domicile, il faut un marché qui répond.
-markets-reach-none-shop = Vos clients ne peuvent pas vous appeler hors de votre réseau. Il faut pour cela une adresse publique, ou un marché qui répond.
+markets-reach-none = Hors de votre réseau, personne ne peut vous joindre. Vous pouvez tout de même contacter les entreprises. Pour vous relier à un autre domicile, il faut un marché qui répond.
+markets-reach-none-shop = Hors de votre réseau, vos clients ne peuvent pas vous joindre. Il faut pour cela une adresse publique, ou un marché qui répond.
 
 ## La page.
 
 page-markets-title = Marchés
 page-markets-link = Voir vos marchés
-page-markets-lead = Un marché est facultatif. Il transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre, par exemple entre deux domiciles, et il fait circuler souhaits et offres. Vous pouvez en utiliser trois.
+page-markets-lead = Un marché est facultatif. Il transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre, par exemple entre deux domiciles, et il fait circuler demandes de devis et offres. Vous pouvez en utiliser trois.
 page-markets-none = Vous n’utilisez aucun marché.
 page-markets-none-own = Vous n’avez ajouté aucun marché vous-même.
 page-markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont le code l’indiquait. Cela cesse quand vous mettez fin à la relation et que l’autre côté l’a appris.
@@ -106,24 +106,24 @@ page-markets-through = Contacté uniquement par { $proxy }
 page-markets-remove = Ne plus l’utiliser
 page-markets-add = Ajouter un marché
 page-markets-address = Son adresse <span class="hint">Donnée par une association ou un proche. Pour un marché que vous utilisez déjà, ce formulaire remplace ses réglages.</span>
-page-markets-what = Qu’y vendez-vous ? <span class="hint">Ne cochez rien s’il sert seulement à vous joindre. Pour vendre, il faut un site web prouvé.</span>
+page-markets-what = Qu’y vendez-vous ? <span class="hint">Ne cochez rien s’il sert seulement à vous joindre. Pour vendre, il faut un site web vérifié.</span>
 page-markets-where = Où vendez-vous ? <span class="hint">Un pays, comme FR, ou des départements, comme FR-69, FR-38</span>
 page-markets-proxy = Passer par un proxy, comme Tor
 page-markets-proxy-address = L’adresse du proxy <span class="hint">Pour Tor, socks5://127.0.0.1:9050. Le marché voit alors son adresse au lieu de la vôtre.</span>
 page-markets-proxy-again = Saisissez aussi de nouveau l’adresse du proxy.
-page-markets-sees = <b>Le marché voit votre adresse internet,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
+page-markets-sees = <b>Le marché voit votre adresse IP,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
 page-markets-do = Contacter et utiliser ce marché
 page-markets-needed = Pour vous relier à quelqu’un dans un autre domicile, il faut un marché.
 page-markets-needed-shop = Hors de votre réseau, vos clients ne peuvent pas vous joindre, et vous ne saurez pas qu’ils ont repris leurs données. Il vous faut une adresse publique ou un marché.
 page-markets-via-direct = Liaison directe.
 page-markets-via-market = Liaison par un marché, qui ne peut pas lire ce qui est prêté.
-page-markets-between = Cette relation n’a pas d’adresse publique. Si elle est sur un autre réseau et ne peut pas non plus vous appeler, il vous faut un marché en commun.
+page-markets-between = Cette relation n’a pas d’adresse publique. Si elle est sur un autre réseau et ne peut pas non plus vous joindre, il vous faut un marché en commun.
 page-markets-theirs = Cette relation est joignable par le marché { $market }, que vous n’utilisez pas.
 page-markets-accept-title = { $count ->
     [one] Ce code passe par un marché
    *[other] Ce code passe par des marchés
  }
-page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y appelle, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
+page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y contacte, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
 page-markets-accept-do = Accepter et me relier
 page-markets-taken = Un marché dit le garder pour { $peer }
 page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si votre ordinateur est éteint.
@@ -131,10 +131,10 @@ page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y reti
 ## Aide.
 
 help-market = Ajoute ou retire un marché, ou en fait fonctionner un
-help-market-more = Un marché est facultatif. Il transmet des messages scellés entre ceux qui ne peuvent pas se joindre directement, et affiche des souhaits et des offres. Vous pouvez en utiliser trois.
+help-market-more = Un marché est facultatif. Il transmet des messages scellés entre ceux qui ne peuvent pas se joindre directement, et affiche des demandes de devis et des offres. Vous pouvez en utiliser trois.
 help-market-add = Utilise un marché, après vous avoir dit ce qu’il verra ; s’il est déjà utilisé, remplace ses options
 help-market-add-url = Son adresse, donnée par une association ou un proche
-help-market-add-sell = Pour une entreprise au site web prouvé : energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
+help-market-add-sell = Pour une entreprise au site web vérifié : energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
 help-market-add-area = Où vous vendez : un pays (FR) ou une partie d’un pays (FR-69) ; peut être répété
 help-market-add-proxy = Ne le contacter que par ce proxy, par exemple socks5://127.0.0.1:9050 pour Tor. Un mot de passe tapé ici reste dans l’historique du shell
 help-market-remove = Cesse d’utiliser un marché

@@ -49,7 +49,7 @@ mirror-why = { $fault ->
 
 ## Output.
 
-mirror-place = Le miroir est le schéma allod de { $database }.
+mirror-place = Le miroir est le schéma allod dans { $database }.
 mirror-state-filling = Il est en cours de remplissage.
 mirror-state-current = Il est à jour.
 mirror-state-behind = Il est en retard.
@@ -78,7 +78,7 @@ check-mirror = miroir
 
 ## Help.
 
-help-mirror = Tient ce que vos clients prêtent dans votre base PostgreSQL
+help-mirror = Conserve ce que vos clients prêtent dans votre base PostgreSQL
 help-mirror-set = Crée le schéma allod dans une base et le remplit ; une ancienne base est d’abord vidée
 help-mirror-set-url-file = Le fichier qui contient l’URL de la base
 help-mirror-set-yes = Si l’ancienne base ne peut pas être vidée, déclarer que ses copies n’existent plus

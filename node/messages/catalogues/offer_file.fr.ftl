@@ -1,7 +1,7 @@
 ## Le fichier d’une offre
 
 node-bad-offer = { $fault ->
-    [json] Le JSON de l’offre est abîmé à la ligne { $detail }
+    [json] Le JSON de l’offre est incorrect à la ligne { $detail }
     [too-large] L’offre est trop longue
     [missing] Il manque « { $member } » dans l’offre
     [unknown] « { $member } » n’existe pas dans une offre
@@ -24,16 +24,16 @@ node-bad-offer = { $fault ->
         [boolean] écrire true ou false
         [currency] écrire trois lettres comme "EUR"
         [no-amount] ajouter "once", "monthly" ou "kwh"
-        [area] écrire un pays comme "FR", ou une partie comme "FR-69"
+        [area] écrire un pays comme "FR", ou une zone comme "FR-69"
         [zone] écrire un fuseau horaire comme "Europe/Paris"
         [time] écrire une heure comme "22:00"
         [hours] écrire soit "from" et "to", soit "hours": "meter"
         [days] écrire des jours de 1 (lundi) à 7, comme [6, 7]
         [valid] écrire une durée comme "30d", ou une date dans l’année qui vient
         [keeps] écrire une durée comme "30d" ou "1y", de dix ans au plus
-        [path] écrire une seule donnée qu’une personne peut prêter, comme "contact/me/name"
+        [path] écrire une seule information qu’une personne peut prêter, comme "contact/me/name"
         [criterion] donner à un nombre un "min" qui ne dépasse pas son "max", et à toute autre réponse un "is"
        *[other] choisir parmi : { $detail }
      }
 node-bad-amount = « { $text } » n’est pas un montant.
-    .try = l’écrire avec un point et sa monnaie, comme "620.00 EUR"
+    .try = l’écrire avec un point et sa devise, comme "620.00 EUR"

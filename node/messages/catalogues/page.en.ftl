@@ -17,9 +17,9 @@ page-since-time = since { $time } today
 page-never = never
 page-from = from { $peer }
 
-page-skip = Skip to the page
+page-skip = Skip to main content
 page-home = Allod, today
-page-places = Places
+page-places = Sections
 page-place-today = Today
 page-place-data = My data
 page-place-companies = Companies
@@ -35,34 +35,34 @@ page-check = Check
 page-stop = Stop
 page-later = Later
 page-not-now = Not now
-page-look-again = Look again
+page-look-again = Refresh
 page-try-again = Try again
 page-back-today = Back to Today
 page-back-company = Back to { $peer }
 
 page-come-in = Open Allod from its icon
-page-come-in-how = Choose Allod in your computer’s menu. In a terminal, this does the same:
-page-nothing-there = There is nothing at this address
-page-stopped = Allod has stopped. Nothing is lost. Open it again.
+page-come-in-how = Choose Allod from your computer’s menu, or run this in a terminal:
+page-nothing-there = Page not found
+page-stopped = Allod has stopped. Nothing has been lost. Open it again.
 page-trouble-stopped = Allod has stopped
-page-trouble-silent = Allod doesn’t answer
-page-trouble-gone = That isn’t here any more
-page-trouble-away = The company can’t be reached now
-page-trouble-damaged = Some of your data is damaged, or differs from the other side’s
+page-trouble-silent = Allod isn’t responding
+page-trouble-gone = That’s no longer here
+page-trouble-away = The company can’t be reached right now
+page-trouble-damaged = Some of your data is damaged or doesn’t match the other side’s
 page-trouble-refused = Allod couldn’t do that
-page-standby = This Allod stands by
-page-standby-lead = Another machine serves these customers, so open the page there. If it stops or fails, this one takes over by itself.
+page-standby = This Allod is on standby
+page-standby-lead = Another machine is serving these customers, so open the page there. If it stops or fails, this one will take over automatically.
 page-database-awaited = Allod is waiting for the database
-page-database-awaited-lead = Nothing can be shown or changed until the database answers. Allod then goes on by itself.
-page-shard-left = This Allod is stopping
+page-database-awaited-lead = You can’t see or change anything until the database responds. Allod will then continue automatically.
+page-shard-left = This Allod is shutting down
 page-shard-left-lead = It no longer serves these customers. Open the page on the machine that serves them now.
 page-try-now = Try again
-page-trouble-safe = Everything is as it was before.
-page-trouble-unsure = If you were changing something, it may or may not have been saved. Open Allod again and look.
+page-trouble-safe = Nothing has changed.
+page-trouble-unsure = If you were making a change, it may not have been saved. Open Allod again to check.
 
 page-kind-contact = Contacts
 page-kind-address = Addresses
-page-kind-identity = Papers
+page-kind-identity = ID documents
 page-kind-transaction = Money
 page-kind-consumption = Energy
 page-kind-event = Calendar
@@ -72,9 +72,9 @@ page-kind-preference = Preferences
 page-kind-account = Accounts
 page-kind-measurement = Measurements
 page-kind-request = Your letters
-page-kind-answer_file = Answers from companies
+page-kind-answer_file = Replies from companies
 page-kind-answer = Computed answers
-page-kind-intent = Wishes
+page-kind-intent = Your quote requests
 
 page-for-RequestedServiceProvision = to provide what you asked for
 page-for-DeliveryOfGoods = to deliver your order
@@ -86,24 +86,24 @@ page-for-IdentityVerification = to check who you are
 page-for-AgeVerification = to check your age
 page-for-FraudPreventionAndDetection = to prevent fraud
 page-for-LegalCompliance = to comply with the law
-page-for-ServicePersonalisation = to fit its service to you
+page-for-ServicePersonalisation = to personalise its service for you
 page-for-PersonalisedBenefits = to offer you benefits
 page-for-ProvideProductRecommendations = to recommend products to you
 page-for-ServiceUsageAnalytics = to measure how its service is used
-page-for-DirectMarketing = to send you advertising
-page-for-TargetedAdvertising = to show you advertising made for you
+page-for-DirectMarketing = to send you marketing
+page-for-TargetedAdvertising = to show you targeted ads
 page-for-SellDataToThirdParties = to sell your data to others
 page-for-ResearchAndDevelopment = for research
-page-for-DataAltruism = for the common good
+page-for-DataAltruism = for the public good
 page-for-VendorSelectionAssessment = to make you an offer
-page-for-RightsFulfilment = to answer a request of yours
+page-for-RightsFulfilment = to reply to your request
 
 page-your = your { $thing }
 page-their = their { $thing }
 page-thing-address = Address
-page-thing-exists = That it exists
+page-thing-exists = The fact that it exists
 page-thing-of = { $thing } ({ $record })
-page-thing-all = { $thing }, for all of { $kind }
+page-thing-all = { $thing }, for everything in { $kind }
 page-value-none = nothing yet
 page-column-values = { $count } { $count ->
         [one] value
@@ -111,7 +111,7 @@ page-column-values = { $count } { $count ->
     }
 page-column-all = all of them
 page-column-many = all of them: { $count } values or more
-page-file-size = a file of { $kib } KB
+page-file-size = a { $kib } KB file
 page-calls-itself = It calls itself “{ $name }”; nobody has checked this.
 
 page-today-title = { $part ->
@@ -123,94 +123,94 @@ page-today-title = { $part ->
        *[other] , { $name }
     }. { $count ->
         [0] { $news ->
-            [0] Nothing needs you.
-            [one] One thing to know.
-           *[other] { $news } things to know.
+            [0] Nothing needs your attention.
+            [one] You have one update.
+           *[other] You have { $news } updates.
         }
-        [one] One thing needs you.
-       *[other] { $count } things need you.
+        [one] One item needs your attention.
+       *[other] { $count } items need your attention.
     }
 page-today-also = { $count ->
-        [one] One more thing to know
-       *[other] { $count } more things to know
+        [one] One more update
+       *[other] { $count } more updates
     }
 page-today-more = See { $count } more
-page-today-nothing-else = Nothing else needs you this week.
-page-today-incomplete = Allod has not read all your data yet, so there may be more.
+page-today-nothing-else = Nothing else needs your attention this week.
+page-today-incomplete = Allod hasn’t read all your data yet, so there may be more.
 page-company-asks = { $peer } asks for { $count } { $count ->
-        [one] thing
-       *[other] things
+        [one] detail
+       *[other] details
     } about you
 page-ask-why-short = This is { $purpose }. { $needed ->
-        [0] All of it is your choice.
-        [one] One thing is listed as needed.
-       *[other] { $needed } things are listed as needed.
+        [0] Everything is optional.
+        [one] One detail is listed as required.
+       *[other] { $needed } details are listed as required.
     }
-page-ask-see = See what is asked
+page-ask-see = See what it’s asking for
 page-asks-all = See all { $count }
 page-asks-title = { $count ->
-        [0] Nobody is asking you for anything
-        [one] One company is waiting for your answer
-       *[other] { $count } requests are waiting for your answer
+        [0] No one is asking you for anything
+        [one] One request for details is waiting for your response
+       *[other] { $count } requests for details are waiting for your response
     }
 page-who-has-what = Who has what
-page-companies-none = You lend nothing.
+page-companies-none = You aren’t lending anything.
 page-all-companies = All { $count } companies
-page-moving = Moving? <a href="/move">Change your address once</a>, and each company that you keep up to date gets the new one.
+page-moving = Moving? <a href="/move">Change your address once</a>, and every company you keep up to date gets the new one.
 page-address-as-lent = Address when you lent it
 page-begin-title = Welcome{ $named ->
         [0] {""}
        *[other] , { $name }
     }. Start with your address.
-page-begin-lead = Write it down once. It stays on this computer until you lend it to a company.
-page-begin-keep = Keep my address
-page-begin-other = Or begin another way
-page-now-title = Allod is yours{ $named ->
+page-begin-lead = Enter it once. It stays on this computer until you lend it to a company.
+page-begin-keep = Save my address
+page-begin-other = Or start another way
+page-now-title = You’re all set{ $named ->
         [0] {""}
        *[other] , { $name }
-    }. What now?
-page-now-import = Bring in a file
-page-now-import-how = In a file from your bank, Allod finds what renews and what became dearer. It reads your contacts and mail too, all on this computer.
+    }. What’s next?
+page-now-import = Import a file
+page-now-import-how = Allod looks through a file from your bank for renewals and price rises. It can read your contacts and emails too, all on this computer.
 page-now-connect = Connect a company
-page-now-connect-how = It gave you a code or a link for Allod. Connecting lends nothing.
-page-now-no-hurry = No hurry. Both are also under My data and Companies.
+page-now-connect-how = Use the Allod code or link it gave you. Connecting doesn’t lend anything.
+page-now-no-hurry = There’s no rush. You’ll also find these under My data and Companies.
 
-page-happened-short = What happened
-page-happened-title = Everything that happened
+page-happened-short = Activity
+page-happened-title = All activity
 page-happened-same = You and each company keep the same list. <a href="/settings/check">Check that nothing is missing</a>
-page-happened-search = Search what happened
-page-happened-search-for = A company, or a thing of yours
-page-happened-searched = Only the most recent lines were searched. Each company’s page has its whole list.
+page-happened-search = Search activity
+page-happened-search-for = A company or one of your details
+page-happened-searched = Only the most recent activity was searched. Each company’s page has its full list.
 page-happened-nothing = Nothing yet.
 page-happened-used = { $peer } used { $things }{ $count ->
         [one] {""}
        *[other] {" "}{ $count } times
     }.
-page-happened-used-unknown = { $peer } used something that is not listed here.
+page-happened-used-unknown = { $peer } used something that isn’t listed here.
 page-happened-read = { $peer } read { $things }.
 page-happened-lent = You lent { $things } to { $peer } { $purpose }.
-page-happened-lent-you = { $peer } told you something: { $things }.
+page-happened-lent-you = { $peer } shared something with you: { $things }.
 page-happened-taken-back = You took back { $things } from { $peer }.
 page-happened-took-back = { $peer } took back { $things }.
-page-happened-dropped = { $peer } says that it dropped its copy of { $things }.
+page-happened-dropped = { $peer } says it has removed its copy of { $things }.
 page-happened-asked = { $peer } asked for { $things } { $purpose }.
 page-happened-said-no = You said no to { $peer }.
 page-happened-refused = { $peer } said no to you.
-page-happened-withdrew = { $peer } withdrew its request.
-page-happened-connected = You connected { $peer }.
+page-happened-withdrew = { $peer } withdrew its request for details.
+page-happened-connected = You connected to { $peer }.
 page-happened-ended = You disconnected from { $peer }.
 page-happened-ended-there = { $peer } disconnected from you.
-page-happened-too-old = { $peer } has to update Allod before it can read something you sent.
-page-happened-too-new = { $peer } sent something that needs a newer Allod. Update Allod to see it.
-page-happened-ignored = { $peer } received something you sent, but will not act on it.
-page-happened-breach = { $peer } reports a data leak: “{ $text }”
+page-happened-too-old = { $peer } needs to update Allod before it can read something you sent.
+page-happened-too-new = { $peer } sent something that needs a newer version of Allod. Update Allod to see it.
+page-happened-ignored = { $peer } received something you sent, but won’t act on it.
+page-happened-breach = { $peer } reported a data leak: “{ $text }”
 
 page-data-records = Records
-page-data-import = Bring in a file
+page-data-import = Import a file
 page-data-search = Search all your data
 page-data-search-for = A name, a city, an amount
 page-data-reading = Allod is still reading your data
-page-data-reading-how = There is a lot of it, so this may take a minute. Everything else works meanwhile.
+page-data-reading-how = There’s a lot of it, so this may take a minute. You can use everything else in the meantime.
 page-about-me = About me
 page-records = { $count } { $count ->
         [one] record
@@ -234,95 +234,95 @@ page-have = { $count ->
         [one] 1 company has this
        *[other] { $count } companies have this
     }
-page-have-nobody = You lend it to nobody, and Allod knows no company that has it.
+page-have-nobody = You aren’t lending this to anyone, and Allod doesn’t know of any company that has it.
 page-found-title = { $count ->
-        [0] Nothing with “{ $words }”
-        [one] One thing with “{ $words }”
-       *[other] { $count } things with “{ $words }”
+        [0] No results for “{ $words }”
+        [one] One result for “{ $words }”
+       *[other] { $count } results for “{ $words }”
     }
-page-found-many = The first { $count } things with “{ $words }”
-page-found-not = Not here? Try fewer letters, or <a href="/data">add it</a>.
-page-record-marked = Companies have what is <mark>marked</mark>. You lend nothing else.
+page-found-many = The first { $count } results for “{ $words }”
+page-found-not = Can’t find it? Try fewer letters, or <a href="/data">add it</a>.
+page-record-marked = Companies have the <mark>marked</mark> details. You aren’t lending anything else.
 page-change = Change
 page-change-it = Change it
 page-change-goes = { $count ->
-        [one] { $peers } gets the new one at once.
-       *[other] { $peers } get the new one at once.
+        [one] The new version will be sent to { $peers }.
+       *[other] The new version will be sent to { $peers }.
     }
-page-source-typed = Typed by you
+page-source-typed = Entered by you
 page-source-file = From { $file }
 page-saved = Saved.
 page-saved-have = { $count ->
-        [one] { $peers } has the new one.
-       *[other] { $peers } have the new one.
+        [one] { $peers } has the new version.
+       *[other] { $peers } have the new version.
     }
 page-saved-wait = { $count ->
-        [one] { $peers } gets it if it can be reached again, so leave Allod running.
-       *[other] { $peers } get it if they can be reached again, so leave Allod running.
+        [one] { $peers } will get it if it can be reached again, so leave Allod running.
+       *[other] { $peers } will get it if they can be reached again, so leave Allod running.
     }
 page-not-kept = { $thing }: not saved
-page-write-integer = Write only a whole number, like 12.
-page-write-decimal = Write only a number, like 12.50.
-page-write-date = Write the day like this: 1991-04-17.
-page-details-kept = Your details are kept on this computer.
+page-write-integer = Enter a whole number, like 12.
+page-write-decimal = Enter just a number, like 12.50.
+page-write-date = Enter the date like this: 1991-04-17.
+page-details-kept = Your details are saved on this computer.
 page-add = Add something
 page-add-what = What is it?
 page-add-line = Add a line
-page-add-lead = Leave out what you like. It stays on this computer.
+page-add-lead = Fill in as much or as little as you like. It stays on this computer.
 page-add-nothing = Fill in at least one line.
 page-add-address = An address
 page-add-contact = A person
-page-add-identity = A paper, such as a passport
+page-add-identity = An ID document, such as a passport
 page-add-preference = A preference, such as a shoe size
 page-add-document = Something else
-page-write-down = Write it down
+page-write-down = Enter it here
 page-remove = Remove
 page-remove-record = Remove all of this
 page-remove-title = Remove “{ $thing }”?
-page-remove-gone = It is gone for good, with all its earlier versions. Copies of your data that were saved earlier are not changed.
+page-remove-gone = This removes it permanently, along with all earlier versions. Backups you’ve already made won’t change.
 page-remove-told = { $count ->
-        [one] { $peers } is told to drop its copy.
-       *[other] { $peers } are told to drop their copies.
+        [one] { $peers } will be told to delete its copy.
+       *[other] { $peers } will be told to delete their copies.
     }
 page-remove-do = Remove it
 page-remove-not = Leave it
 page-removed = Removed.
 
-page-import-title = Bring in a file
-page-import-lead = Allod reads it on this computer. The file is not sent to anyone.
+page-import-title = Import a file
+page-import-lead = Allod reads the file on this computer. It isn’t sent to anyone.
 page-import-choose = Choose files, or drop them here
-page-import-several = Several at once, or an archive as it came.
-page-import-read = Read them
+page-import-several = You can add several at once, or an archive just as you received it.
+page-import-read = Import
 page-import-kind = If Allod doesn’t recognise your file
-page-import-kind-what = What are the rows?
-page-import-kind-self = Let Allod find out
-page-import-where = Where to find such files
+page-import-kind-what = What’s in the rows?
+page-import-kind-self = Let Allod work it out
+page-import-where = Where to find these files
 page-table-title = How should Allod read { $file }?
-page-table-lead = Allod is not sure, so nothing has come in yet. You see the payments again before they do.
-page-table-correct-lead = Nothing changes until you have seen the payments again and said yes.
-page-table-waits = { $file } waits for your answer
-page-table-answer = Say how to read it
-page-table-cells = The file begins like this
+page-table-lead = Allod isn’t sure, so nothing has been imported yet. You’ll be able to check the payments first.
+page-table-correct-lead = Nothing will change until you’ve checked the payments and confirmed.
+page-table-waits = { $file } needs your input
+page-table-answer = Choose how to read it
+page-table-cells = The start of the file
 page-table-guess = Allod’s guess
 page-table-now = How Allod reads it now
-page-table-questions = Your answers
+page-table-questions = Your choices
 page-table-others = Change something else
-page-table-show = Show how it would come in
-page-table-more = Something is still not clear. Look at the questions below.
+page-table-show = Preview the import
+page-table-more = Something still isn’t clear. Check the questions below.
 page-table-check = Are these payments right?
-page-table-no-payments = These rows will not count as payments
-page-table-remembers = If you say yes, { $file } comes in, and Allod reads the next file of this shape in the same way.
-page-table-confirm = Yes, bring them in
-page-table-change = No, change my answers
+page-table-no-payments = These rows won’t count as payments
+page-table-remembers = If you say yes, Allod will import { $file } and read the next file with this layout in the same way.
+page-table-confirm = Yes, import them
+page-table-change = No, change my choices
 page-table-read = How Allod read it
-page-table-read-as-before = Read as you said for an earlier file
-page-table-correct = Not right? Say how to read this file
+page-table-read-as-before = Read using your choices for an earlier file
+page-table-correct = Not right? Choose how to read this file
 page-import-passed-over = { $count ->
-        [one] One file of the archive was left out
-       *[other] { $count } files of the archive were left out
+        [one] One file in the archive was skipped
+       *[other] { $count } files in the archive were skipped
     }
-page-import-brought = What you brought in
-page-import-nothing = Nothing was taken from { $file }
+page-import-brought = What you imported
+page-import-nothing = Nothing was imported from { $file }
 page-import-new = { $count ->
         [0] Nothing new in this file
         [one] One new record
@@ -332,16 +332,16 @@ page-import-files = { $read ->
         [one] { $read } of { $count } files was read
        *[other] { $read } of { $count } files were read
     }
-page-import-only-here = It is saved on this computer. Companies get only what you lend them.
+page-import-only-here = It’s saved on this computer. Companies only get what you lend them.
 page-import-is-new = New
 page-import-changed = Changed
-page-import-before = As before
-page-import-left-out = Left out or worth a look
+page-import-before = Unchanged
+page-import-left-out = Skipped or worth checking
 page-import-held = { $count ->
-        [one] One value waits for you.
-       *[other] { $count } values wait for you.
+        [one] One value needs your decision.
+       *[other] { $count } values need your decision.
     }
-page-import-held-how = The file differs from what companies have. Until you choose, nothing changes.
+page-import-held-how = The file doesn’t match what companies have. Nothing will change until you choose.
 page-import-held-by = ({ $peer } has it)
 page-import-held-see = Compare them
 page-import-unnamed = a file
@@ -349,181 +349,181 @@ page-held-title = This file would change what { $peers } { $count ->
         [one] has
        *[other] have
     }
-page-held-lead = { $file } differs from what you have here. Choose what is right. Only what is marked is kept, and companies have it.
-page-held-now = As it is now
+page-held-lead = { $file } doesn’t match what you have here. Choose which is right. Only the marked values are kept, and any changes are sent to the companies.
+page-held-now = Current value
 page-held-file = From { $file }
 page-held-have = { $peers } { $count ->
         [one] has it.
        *[other] have it.
     }
-page-held-get = { $peers } would get it at once.
-page-held-until = Until you choose, everything stays as it is now.
-page-held-keep = Keep what is marked
+page-held-get = { $peers } would get it too.
+page-held-until = Nothing will change until you choose.
+page-held-keep = Keep what’s marked
 page-held-kept = { $count ->
-        [0] Everything stays as it was.
-        [one] The new value is kept, and companies have it.
-       *[other] The { $count } new values are kept, and companies have them.
+        [0] Nothing has changed.
+        [one] The new value has been saved. Companies will get it if they can be reached.
+       *[other] The { $count } new values have been saved. Companies will get them if they can be reached.
     }
 page-undo-held = Companies have some of this
-page-undo-held-how = Everything else is undone. If you undo these too, the companies get the old values again.
+page-undo-held-how = Everything else has been undone. If you undo these too, the companies will get the old values again.
 page-undo-held-do = Undo these too
-page-import-pdf = Is it a bank statement? Get it from your bank as a CSV file.
+page-import-pdf = Is it a bank statement? Download it from your bank as a CSV file instead.
 page-import-spending = See where your money goes
-page-import-see = See what came in
-page-import-more = Bring in more
+page-import-see = See what was imported
+page-import-more = Import more
 page-undo = Undo
-page-undo-this = Undo all that you just brought in
-page-undo-title = Undo what { $file } brought?
-page-undo-when = You brought it in: { $when }.
+page-undo-this = Undo this whole import
+page-undo-title = Undo the import of { $file }?
+page-undo-when = Imported: { $when }.
 page-undo-new = { $count ->
-        [0] It brought nothing new.
-        [one] The record that it brought leaves My data.
-       *[other] The { $count } records that it brought leave My data.
+        [0] It didn’t add anything new.
+        [one] The record it added will be removed from My data.
+       *[other] The { $count } records it added will be removed from My data.
     }
-page-undo-changed = What it changed goes back to how it was.
-page-undo-by-hand = What you changed by hand since then stays.
-page-undo-file = The file itself stays where it is. You can bring it in again.
-page-undo-do = Undo it
+page-undo-changed = Anything it changed will go back to how it was.
+page-undo-by-hand = Any changes you’ve made yourself since then will be kept.
+page-undo-file = The file itself stays where it is. You can import it again.
+page-undo-do = Undo import
 page-undo-leave = Leave it
 page-undone = undone
-page-undone-now = It is undone.
+page-undone-now = The import has been undone.
 
 page-companies-all = All
 page-companies-search = A company’s name
 page-companies-found = { $count ->
-        [0] No company with “{ $words }”
-        [one] One company with “{ $words }”
-       *[other] { $count } companies with “{ $words }”
+        [0] No companies match “{ $words }”
+        [one] One company matches “{ $words }”
+       *[other] { $count } companies match “{ $words }”
     }
 page-companies-connect = Connect
 page-companies-title = { $count ->
-        [0] You lend nothing to anyone
-        [one] You lend something to one company
-       *[other] You lend something to { $count } companies
+        [0] You aren’t lending anything to anyone
+        [one] You’re lending to one company
+       *[other] You’re lending to { $count } companies
     }
-page-companies-empty = Does one of your companies show a code or a link for Allod? Connect it, and you decide what it gets.
+page-companies-empty = Does a company you use have an Allod code or link? Connect it, and you decide what it gets.
 page-things-until = { $count } { $count ->
-        [one] thing
-       *[other] things
+        [one] detail
+       *[other] details
     } { $until }
-page-has-nothing = nothing is lent
-page-company-used = Last use: { $when }.
+page-has-nothing = nothing lent
+page-company-used = Last used: { $when }.
 page-company-it-asks = { $count ->
-        [one] It asks for one thing.
-       *[other] It asks for { $count } things.
+        [one] It’s asking for one detail.
+       *[other] It’s asking for { $count } details.
     }
-page-company-away = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when it can be reached again.
-page-company-frozen = <b>You and { $peer } have different histories.</b> Nothing more is shared with it.
-page-company-paused = <b>What you lend to { $peer } is paused</b> because your data was restored from a copy.
-page-company-pending = <b>Not connected yet:</b> it has not said yes.
+page-company-away = <b>Unreachable { $since }.</b> Your changes will wait here and be sent when it can be reached again.
+page-company-frozen = <b>Your history doesn’t match the one { $peer } has.</b> Nothing more is being shared with it.
+page-company-paused = <b>Your loans to { $peer } are paused</b> because your data was restored from a backup.
+page-company-pending = <b>Not connected yet:</b> it hasn’t confirmed.
 page-resume = Lend it again
-page-untold-title = { $peer } has not heard that it no longer gets { $things }
-page-untold-line = { $peer } could not be reached { $since }. { $reading ->
-    [until] Its copy can still be read { $until }.
-    [over] Its copy could be read { $until }, and that time is over.
-   *[open] Its copy can be read until the news arrives.
+page-untold-title = { $peer } hasn’t been told that it no longer gets { $things }
+page-untold-line = { $peer } has been unreachable { $since }. { $reading ->
+    [until] It can still read its copy { $until }.
+    [over] It could read its copy { $until }, and that time has now passed.
+   *[open] It can read its copy until it’s been told.
  }
-page-untold-do = Allod keeps trying while it runs. You can also write to { $peer } and tell it to stop using this. If it has moved, ask it for a new code.
+page-untold-do = Allod will keep trying while it’s running. You can also write to { $peer } and tell it to stop using this. If it has moved, ask it for a new code.
 page-untold-what = What you can do
-page-untold-notice = { $peer } has not heard that you took something back
-page-untold-notice-then = Allod keeps trying. See what else you can do.
-page-ended-early = The clock of this computer ran ahead, and that ended your loan of { $things } to { $peer } before its time. You can lend it again.
+page-untold-notice = { $peer } hasn’t been told that you took something back
+page-untold-notice-then = Allod will keep trying. See what else you can do.
+page-ended-early = This computer’s clock was ahead, so your loan of { $things } to { $peer } ended early. You can lend it again.
 page-relocated-link = I have a new code from { $peer }
-page-relocated-which = Is this a company that you know, at a new address?
-page-relocated-which-how = Then don’t connect it a second time. These can’t be reached at present:
-page-relocated-choose = This is { $peer }, which I know
+page-relocated-which = Is this a company you already know, at a new address?
+page-relocated-which-how = If so, don’t connect it again. These companies can’t be reached at the moment:
+page-relocated-choose = This is { $peer }, which I already know
 page-relocated-title = Find { $peer } again
-page-relocated-lead = If { $peer } has moved, any new code of its own tells Allod where it is now.
-page-relocated-proof = Only the real { $peer } can answer. All that you lent or took back stays as it is.
-page-relocated-shows = Whoever made the code learns that you look for a company that you know. Unless it is { $peer }, it learns nothing that you lend.
-page-relocated-new-code = Ask { $peer } itself for a new code.
+page-relocated-lead = If { $peer } has moved, any new code from it will tell Allod where it is now.
+page-relocated-proof = Only the real { $peer } can respond. Everything you’ve lent or taken back stays as it is.
+page-relocated-shows = Whoever made the code will learn that you’re looking for a company you know. Unless it’s { $peer }, they won’t see anything you lend.
+page-relocated-new-code = Ask { $peer } directly for a new code.
 page-relocated-do = Yes, this code is from { $peer }
-page-relocated-done = { $peer } has proved who it is at its new address.
-page-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }. Before you say yes, ask { $peer } whether it did this.
-page-doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes. Before you say yes, ask { $peer } whether it did this.
-page-doubt-rival = On { $at } a second computer said it was { $peer }, and did not take its place. Somebody may have a copy of that data. Ask { $peer }. If a copy was stolen, end the connection and connect again.
-page-doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days. Ask { $peer }.
-page-doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them. End the connection, then connect again with the real { $peer }.
-page-doubt-we-are-older = Your data here is an older copy than the one { $peer } knows. { $peer } may still read what you lent from the newer copy, even if it is not listed here. Use the newer copy if you have it. Otherwise end the connection, then connect again.
-page-doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }. Tell { $peer }. End the connection on both sides, then connect again.
-page-doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either. Stop Allod on your old computer. End the connection, then connect again.
-page-doubt-we-have-a-rival = On { $at } { $peer } met a second computer that said it was you. That computer has a copy of your data. If it is yours, stop Allod on the one that you no longer use. If not, end the connection and connect again.
-page-doubt-we-are-paused = Because you restored your data, { $peer } lends you nothing until { $at }. Wait, or tell { $peer } that it was you.
-page-doubt-we-are-connected = { $peer } is still connected to another computer of yours, and does not let this one in. Stop Allod on your old computer. If that one is not running, tell { $peer }.
-page-doubt-we-need-a-yes = { $peer } has to say yes to this copy of your data: it is very old, was restored too often, or is in use elsewhere. Tell { $peer } that it was you, and leave Allod running.
+page-relocated-done = { $peer } has proved its identity at its new address.
+page-doubt-paused = { $peer } says it restored its data from a backup. In case that backup was stolen, it won’t get anything from you until { $at }. Before you say yes, ask { $peer } whether it really did this.
+page-doubt-backup-waits = A computer says it’s { $peer }, restored from a backup that last heard from you on { $at }. It won’t get anything unless you say yes. Before you do, ask { $peer } whether it really did this.
+page-doubt-rival = On { $at }, a second computer claimed to be { $peer }, but didn’t replace it. Someone may have a copy of its data. Check with { $peer }. If a copy was stolen, disconnect and then connect again.
+page-doubt-rival-let-in = On { $at }, two computers claimed to be { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days. Check with { $peer }.
+page-doubt-contested = Two computers claim to be { $peer }. Nothing more is being shared with either of them. Disconnect, then connect again to the real { $peer }.
+page-doubt-we-are-older = Your data here is older than the version { $peer } knows. { $peer } may still be able to read what you lent from the newer version, even if it isn’t listed here. Use the newer version if you have it. Otherwise, disconnect and then connect again.
+page-doubt-we-are-replaced = { $peer } says another computer has taken your place using a copy of your data. Nothing more is being shared with { $peer }. Let { $peer } know. Disconnect on both sides, then connect again.
+page-doubt-we-are-contested = { $peer } has seen two computers claiming to be you, and has stopped sharing with both. Stop Allod on your old computer. Disconnect, then connect again.
+page-doubt-we-have-a-rival = On { $at }, { $peer } saw a second computer claiming to be you. That computer has a copy of your data. If it’s yours, stop Allod on the one you no longer use. If not, disconnect and then connect again.
+page-doubt-we-are-paused = Because you restored your data, { $peer } won’t lend you anything until { $at }. You can wait, or tell { $peer } it was you.
+page-doubt-we-are-connected = { $peer } is still connected to another of your computers and won’t accept this one. Stop Allod on your old computer. If it isn’t running there, tell { $peer }.
+page-doubt-we-need-a-yes = { $peer } needs to approve this backup of your data because it’s very old, has been restored too often or is in use elsewhere. Tell { $peer } it was you, and leave Allod running.
 page-doubt-yes = Yes, this is { $peer }
-page-doubt-accepted = { $peer } is let in the next time it connects.
-page-doubt-end = End the connection
+page-doubt-accepted = { $peer } will be accepted the next time it connects.
+page-doubt-end = Disconnect
 page-resumed = { $peer } has it again.
 page-company-title = { $count ->
-        [0] You lend nothing to { $peer }
-        [one] { $peer } has one thing of yours
-       *[other] { $peer } has { $count } things of yours
+        [0] You aren’t lending anything to { $peer }
+        [one] { $peer } has one of your details
+       *[other] { $peer } has { $count } of your details
     }
 page-company-why = { $until }, { $purposes }.
 page-company-since = Connected since { $since }. Last heard from: { $heard }.
 page-gifts-title = What it gives or lends you
 page-held-lent = Lent to you. The company can take it back.
-page-gift-running = Yours to keep. Changes arrive by themselves.
-page-gift-ended = Nothing more arrives.
+page-gift-running = Yours to keep. Updates arrive automatically.
+page-gift-ended = No more updates will arrive.
 page-gift-see = See it in your data
 page-gift-counts = Does it count as yours?
 page-gift-remove = Remove
 page-gift-remove-title = Remove what { $peer } gave you?
-page-gift-remove-what = It is removed from this computer for good. What you changed yourself stays.
+page-gift-remove-what = It will be permanently removed from this computer. Anything you changed yourself will be kept.
 page-refuse = Refuse
 page-refuse-title = Refuse what { $peer } gives you?
-page-refuse-what = The company is told, and no more of it arrives. You can keep what you already have, or remove it for good.
-page-refuse-keep = Refuse, and keep what I have
-page-refuse-remove = Refuse, and remove it
+page-refuse-what = The company will be told, and you won’t receive any more. You can keep what you already have or remove it permanently.
+page-refuse-keep = Refuse and keep what I have
+page-refuse-remove = Refuse and remove it
 page-give-back = Give back
 page-give-back-title = Give this back to { $peer }?
-page-give-back-what = Your copy is dropped, and the company is told.
-page-gift-stays = What you gave for good stays with { $peer }. Only later changes stop.
-page-give-back-leave = Change nothing
+page-give-back-what = Your copy will be removed and the company will be told.
+page-gift-stays = { $peer } keeps what you gave it permanently. Only the updates will stop.
+page-give-back-leave = Leave it as it is
 page-happened-gift = { $peer } gave you something to keep: { $things }.
-page-happened-gift-stopped = { $peer } sends no more changes of { $things }.
+page-happened-gift-stopped = { $peer } stopped sending updates to { $things }.
 page-happened-gift-refused = You refused { $things } from { $peer }.
 page-happened-you-gave-back = You gave { $things } back to { $peer }.
 page-happened-gave-back = { $peer } gave back { $things }.
-page-company-told = What it told you
-page-company-rename = Call it something else
+page-company-told = What it shared with you
+page-company-rename = Rename this company
 page-company-call = What do you want to call it?
-page-renamed = The name is { $peer } now.
+page-renamed = Renamed to { $peer }.
 page-used-title = { $count ->
-        [one] It used your things once in { $month }
-       *[other] It used your things { $count } times in { $month }
+        [one] It used your details once in { $month }
+       *[other] It used your details { $count } times in { $month }
     }
 page-used-month = { $count ->
         [0] Not used this month
         [one] Used once this month
        *[other] Used { $count } times this month
     }
-page-used-chart = Uses each month
-page-used-unusual = <b>More than usual.</b> Until now it was about { $count ->
+page-used-chart = Uses per month
+page-used-unusual = <b>More than usual.</b> Until now, it’s been about { $count ->
         [one] once
        *[other] { $count } times
     } a month.
-page-used-counted = { $peer } counts this itself and signs it.
+page-used-counted = { $peer } does the counting itself and signs the figures.
 page-used-see = See when and why
 page-used-caption = Uses in { $month }
 page-used-what = What it used
-page-used-for = What for
+page-used-for = Purpose
 page-used-times = Times
 page-end-short = Disconnect from { $peer }
 page-end-what = { $count ->
-        [0] It can’t ask you for anything again.
-       *[other] You take everything back, and it can’t ask you for anything again.
-    } This does not end a contract. For that, write to { $peer }.
+        [0] It won’t be able to ask you for anything else.
+       *[other] This takes everything back, and it won’t be able to ask you for anything else.
+    } Disconnecting doesn’t cancel a contract. To do that, write to { $peer }.
 page-end-link = Disconnect
 page-end-title = Disconnect from { $peer }?
 page-end-takes = { $count ->
-        [0] You lend nothing to { $peer } now.
-        [one] You take back the one thing that { $peer } has. It must drop its copy.
-       *[other] You take back all { $count } things that { $peer } has. It must drop its copies.
+        [0] You aren’t lending anything to { $peer } at the moment.
+        [one] You’ll take back the one detail { $peer } has. It must delete its copy.
+       *[other] You’ll take back all { $count } details { $peer } has. It must delete its copies.
     }
-page-end-silence = { $peer } can’t ask you for anything again, unless you connect it once more.
-page-end-lent-you = What { $peer } told you is removed too.
+page-end-silence = { $peer } won’t be able to ask you for anything unless you connect again.
+page-end-lent-you = Anything { $peer } shared with you will be removed too.
 page-end-do = Disconnect from { $peer }
 page-end-not = Stay connected
 page-ended = You and { $peer } are no longer connected.
@@ -531,138 +531,138 @@ page-ended = You and { $peer } are no longer connected.
 page-take-back = Take back
 page-take-back-all = Take back everything
 page-take-back-title = Take back { $things } from { $peer }?
-page-take-back-nothing-new = From now on it gets nothing new.
-page-take-back-drop = It must drop its copy and say so. You see when it has.
+page-take-back-nothing-new = From now on, it won’t get anything new.
+page-take-back-drop = It must delete its copy and tell you. You’ll see when it says it has.
 page-may-remember = It may remember what it has already read.
-page-take-back-keeps = { $peer } keeps { $things }.
+page-take-back-keeps = { $peer } will keep { $things }.
 page-take-back-do = Take it back
-page-take-back-leave = Leave it lent
+page-take-back-leave = Keep lending it
 page-taken-title = You took back { $things }
-page-taken-title-all = It is taken back
+page-taken-title-all = Taken back
 page-taken-you = You took it back
-page-taken-you-at = { $at }. It gets nothing new.
+page-taken-you-at = { $at }. It won’t get anything new.
 page-taken-heard = { $peer } has been told
-page-taken-unheard = { $peer } has not been told yet
-page-taken-away = { $peer } can’t be reached now. It hears of this if it can be reached again.
-page-taken-waiting = Waiting for { $peer } to say that it dropped its copy
-page-taken-dropped = { $peer } says that it dropped its copy
-page-taken-until = Usually within minutes. If it doesn’t answer, it may read its copy until { $day }.
+page-taken-unheard = { $peer } hasn’t been told yet
+page-taken-away = { $peer } can’t be reached right now. It will be told if it can be reached again.
+page-taken-waiting = Waiting for { $peer } to say it has removed its copy
+page-taken-dropped = { $peer } says it has removed its copy
+page-taken-until = This usually takes a few minutes. If it doesn’t respond, it may be able to read its copy until { $day }.
 
-page-ask-title-plain = { $peer } asks
-page-ask-reason = Why: “{ $reason }”
+page-ask-title-plain = { $peer } asks for details
+page-ask-reason = Reason: “{ $reason }”
 page-ask-purpose = It wants this { $purpose }.
 page-ask-words = You compared the six words with it on { $day }.
-page-ask-by-code = You connected by a counter code or a chosen offer on { $day }, without comparing the six words.
-page-ask-over = This request no longer needs an answer
-page-ask-exactly = Exactly this would go to { $peer }
-page-ask-untick = Untick what you want to keep. Only what is <mark>marked</mark> goes.
-page-ask-delicate = This is delicate. It goes only if you tick it yourself.
-page-ask-needed = needed
-page-ask-choice = your choice
-page-ask-stays-needed = <b>Stays with you.</b> { $peer } says that it needs this.
+page-ask-by-code = You connected on { $day } by using a counter code or choosing an offer, without comparing the six words.
+page-ask-over = You no longer need to respond to this request
+page-ask-exactly = This is exactly what { $peer } would get
+page-ask-untick = Untick anything you don’t want to lend. Only what’s <mark>marked</mark> will be sent.
+page-ask-delicate = This is sensitive. It will only be sent if you tick it yourself.
+page-ask-needed = required
+page-ask-choice = optional
+page-ask-stays-needed = <b>Stays with you.</b> { $peer } says it needs this.
 page-ask-stays = <b>Stays with you</b> unless you tick it.
 page-ask-benefit = In return, { $peer } offers: “{ $benefit }”.
-page-ask-missing = Add { $things }, if you like
+page-ask-missing = Add { $things } if you like
 page-ask-until = Until when?
-page-ask-until-asked = { $peer } asks for this day.
+page-ask-until-asked = This is the date { $peer } asked for.
 page-ask-until-taken = Until I take it back
 page-ask-until-shorter = In 3 months. It can ask you again.
-page-ask-until-other = Another day
-page-ask-until-which = Which day
-page-ask-no-day = Choose the last day of the loan.
+page-ask-until-other = Another date
+page-ask-until-which = Choose a date
+page-ask-no-day = Choose an end date for the loan.
 page-ask-follow = Keep it up to date
 page-ask-follow-how = When you change any of this here, { $peer } gets the new version.
 page-ask-once = It gets this once, as it is now.
-page-ask-reference = It keeps no copy: each time it looks, it asks this computer.
+page-ask-reference = It doesn’t keep a copy. It asks this computer each time it wants to look.
 page-ask-cannot-undo = What you can’t undo
-page-ask-may-remember = You can take it back at any time. From then on { $peer } gets nothing new. It may remember what it has already read.
-page-ask-lend = Lend what is marked
+page-ask-may-remember = You can take it back at any time. After that, { $peer } won’t get anything new. It may remember what it has already read.
+page-ask-lend = Lend what’s marked
 page-ask-no = Say no
 page-ask-later = Decide later
-page-ask-back = What is asked
-page-ask-nothing-ticked = Nothing was ticked, so nothing was lent. Tick what may go, or say no.
+page-ask-back = What it’s asking for
+page-ask-nothing-ticked = You didn’t tick anything, so nothing was lent. Tick what you want to lend, or say no.
 page-lent-title = Lent to { $peer } { $until }
 page-lent-has = { $count ->
-        [one] It has it now.
-       *[other] It has these { $count } things now.
+        [one] It now has this detail.
+       *[other] It now has these { $count } details.
     }
-page-lent-waits = It gets this as soon as it can be reached.
-page-lent-stayed = Stayed with you: { $things }.
-page-lent-see = Each time it uses something, you see it under <a href="/">Today</a>.
+page-lent-waits = It will get this as soon as it can be reached.
+page-lent-stayed = Not lent: { $things }.
+page-lent-see = Each time it uses something, you’ll see it in <a href="/">Today</a>.
 page-lent-take-back = Take something back
 page-no-title = Say no to { $peer }?
-page-no-learns = Everything stays with you. { $peer } learns that you said no.
+page-no-learns = Nothing will be lent. { $peer } will be told that you said no.
 page-no-why = Do you want to say why?
-page-no-why-how = You don’t have to. What you write here goes to { $peer }.
-page-no-done = You said no. Everything stays with you.
+page-no-why-how = This is optional. Anything you write here will be sent to { $peer }.
+page-no-done = You said no. Nothing was lent.
 
 page-connect-title = Connect a company
-page-connect-lead = Connecting lends nothing. It only lets you two talk.
+page-connect-lead = Connecting doesn’t lend anything. It just lets you talk to each other.
 page-connect-theirs = The company shows you a code
-page-connect-where = On its web site, on a letter or at the counter.
-page-connect-camera = Read it with the camera
-page-connect-no-camera = The camera can’t be used. Allow it in your browser, or choose a picture of the code.
+page-connect-where = On its website, in a letter or at the counter.
+page-connect-camera = Scan it with your camera
+page-connect-no-camera = Allod can’t use your camera. Allow access in your browser, or choose a picture of the code.
 page-connect-picture = Take or choose a picture of it
-page-connect-text = Or paste its text
-page-connect-link = A link on the company’s web site brings you straight to the next step.
+page-connect-text = Or paste it as text
+page-connect-link = A link on the company’s website takes you straight to the next step.
 page-connect-ours = Or show it yours
-page-connect-ours-how = One company can scan it, within two minutes.
+page-connect-ours-how = It works for one company and lasts two minutes.
 page-connect-reach = Let other computers reach this one
-page-connect-reach-how = Your code only works with this, and it stays on. They get nothing unless you lend it.
+page-connect-reach-how = Your code won’t work without this, and it stays switched on. They won’t get anything unless you lend it.
 page-connect-show = Show my code
 page-connect-scan = Let the company scan this
 page-connect-until = One company can scan this until { $time }. Keep this page open.
 page-connect-code = Code for the company to scan
 page-connect-as-text = Send it as text
-page-connect-wrong = Ask the company for a new code, or enter this one in another way.
-page-connect-no-code = There is no code in this picture.
-page-connect-no-answer = The company doesn’t answer. Is this computer online?
+page-connect-wrong = Ask the company for a new code, or try entering this one another way.
+page-connect-no-code = There’s no code in this picture.
+page-connect-no-answer = The company isn’t responding. Is this computer online?
 page-connect-not-a-code = Allod can’t use this code. Part of it may be missing.
 page-connect-calling = Looking for the company
 page-connect-calling-how = This takes a few seconds.
-page-connected = { $peer } is connected. Nothing is lent yet.
+page-connected = { $peer } is connected. You haven’t lent anything yet.
 page-connect-failed = Not connected
-page-connect-nothing-lent = Nothing was lent, and nobody learned anything.
-page-connect-new-code = Ask the company for a new code, and look at it on the company’s own screen.
+page-connect-nothing-lent = None of your details were lent.
+page-connect-new-code = Ask the company for a new code, and get it from the company’s own screen.
 page-connect-again = Try with a new code
 page-words-title = Does { $peer } show the same six words?
-page-words-how = Look at its screen, or have them read out. This way you know that nobody stands between you.
-page-words-account = This connects you to the account “{ $account }”. If it is not yours, stop here.
+page-words-how = Look at its screen, or ask for them to be read out. That way, you know no one is intercepting the connection.
+page-words-account = This connects you to the account “{ $account }”. If it isn’t yours, stop here.
 page-words-others = { $count ->
-        [one] Somebody else tried this code too.
+        [one] Someone else tried this code too.
        *[other] { $count } others tried this code too.
-    } Compare the words with care.
-page-words-same = Yes, the same six words
-page-words-differ = No, they differ
+    } Compare the words carefully.
+page-words-same = Yes, they match
+page-words-differ = No, they’re different
 page-words-stopped = Not connected. You were right to stop.
-page-words-stopped-why = <b>The words were different, so somebody may stand between you and the company.</b>
-page-waiting-title = Now { $peer } has to say yes
-page-waiting-how = The other side sees the same six words and confirms them there.
-page-waiting-you = You said yes
+page-words-stopped-why = <b>The words didn’t match, so someone may be intercepting your connection to the company.</b>
+page-waiting-title = Now { $peer } needs to confirm
+page-waiting-how = They see the same six words and confirm them at their end.
+page-waiting-you = You’ve confirmed
 page-waiting-them = Waiting for { $peer }
 page-waiting-open = Keep this page open.
 page-waiting-then = Connected
-page-waiting-nothing = Nothing is lent yet. The other side can then ask you for something, and you can say no.
+page-waiting-nothing = You haven’t lent anything yet. Once connected, they can ask you for details, and you can say no.
 page-link-title = A company wants to connect with you
 
-page-move-link = I am moving house
+page-move-link = I’m moving house
 page-move-title = Change your address once
-page-move-now = Now:
+page-move-now = Current address:
 page-move-who = { $count ->
-        [0] No company gets the new address
-        [one] This company has your address and gets the new one
-       *[other] These { $count } companies have your address and get the new one
+        [0] No company will get the new address
+        [one] This company has your address and will get the new one
+       *[other] These { $count } companies have your address and will get the new one
     }
 page-move-old = { $count ->
-        [one] { $peers } keeps the old address: you don’t keep it up to date.
-       *[other] { $peers } keep the old address: you don’t keep them up to date.
+        [one] { $peers } will still have your old address because you don’t keep it up to date.
+       *[other] { $peers } will still have your old address because you don’t keep them up to date.
     }
 page-move-not-know = Don’t want one of them to know?
 page-move-take-back = Take your address back first
 page-move-do = Change my address
-page-move-whole = Fill in the street, the postcode and the city, so that nobody gets half an address.
+page-move-whole = Enter the street, postcode and city, so no one gets an incomplete address.
 page-moved-title = { $count ->
-        [0] Your address is changed
+        [0] Your address has been changed
         [one] { $have ->
             [0] Your new address is on its way
            *[other] The company has your new address
@@ -673,82 +673,82 @@ page-moved-title = { $count ->
         } your new address
     }
 page-moved-has = has it
-page-moved-many = { $count } companies get your new address
+page-moved-many = { $count } companies will get your new address
 page-moved-waits = waiting
-page-moved-away = It can’t be reached { $since }. It gets your new address only if it can be reached again while this computer is on.
+page-moved-away = It’s been unreachable { $since }. It will only get your new address if it can be reached again while this computer is on.
 
-page-settings-well = All is well
-page-settings-copy-first = You have no recent backup
-page-settings-doing = How Allod is doing
-page-settings-runs = Allod runs on this computer
+page-settings-well = Everything’s fine
+page-settings-copy-first = You don’t have a recent backup
+page-settings-doing = Allod’s status
+page-settings-runs = Allod is running on this computer
 page-settings-companies = Companies that can be reached now
 page-settings-online = { $online } of { $count }
-page-settings-copied = Last copy of your data
+page-settings-copied = Last backup
 page-settings-check = Check everything now
-page-settings-in = Getting in
+page-settings-in = Unlocking Allod
 page-checked-title = { $count ->
-        [0] Checked just now: all is well
-        [one] One thing needs a look
-       *[other] { $count } things need a look
+        [0] Checked just now: everything’s fine
+        [one] One item needs checking
+       *[other] { $count } items need checking
     }
-page-checked-but-gaps = Checked just now: there is nothing for you to do
-page-checked-gaps = What this system does not protect you from
-page-checked-gaps-lead = No setting changes this. Bring in only files whose origin you know: a connected mailbox or your downloads bring those of strangers too. Lock Allod before you run a program that you doubt.
-page-checked-well = fine
+page-checked-but-gaps = Checked just now: there’s nothing you need to do
+page-checked-gaps = What this system doesn’t protect you from
+page-checked-gaps-lead = You can’t change this with a setting. Only import files if you know where they came from. If you connect a mailbox or your downloads, files from strangers are imported too. Lock Allod before you run a program you don’t trust.
+page-checked-well = OK
 page-checked-others = { $count } checks of your data, this computer and what you lend
-page-copy-title = A copy of your data
-page-copy-what = One file with everything. Your 24 words open it on any computer.
-page-copy-do = Save a copy now
-page-copy-days = The last copy of your data is { $count } days old.
-page-copy-never = There is no copy of your data yet. If this computer breaks, all of it is lost.
+page-copy-title = Back up your data
+page-copy-what = One file with everything in it. You can open it on any computer with your 24 words.
+page-copy-do = Back up now
+page-copy-days = Your last backup is { $count } days old.
+page-copy-never = You haven’t backed up your data yet. If this computer breaks, you’ll lose all of it.
 page-passphrase = Passphrase
-page-passphrase-what = It opens Allod on this computer.
+page-passphrase-what = It unlocks Allod on this computer.
 page-passphrase-now = Current passphrase
 page-passphrase-new = New passphrase
 page-passphrase-again = Type it again
-page-passphrase-none = The passphrase is empty.
-page-passphrase-weak = That passphrase is too easy to guess. Use at least ten characters, ideally several words, and no common password.
+page-passphrase-none = Enter a passphrase.
+page-passphrase-weak = That passphrase is too easy to guess. Use at least ten characters, ideally several words, and avoid common passwords.
 page-passphrase-suggestion = Need an idea? These random words make a good one:
-page-passphrase-differs = The two are not the same. Type them once more.
-page-passphrase-changed = Your passphrase is changed.
+page-passphrase-differs = The passphrases don’t match. Type them again.
+page-passphrase-changed = Your passphrase has been changed.
 page-words-word = Your 24 words
-page-words-what = They open Allod if you forget the passphrase. If you lose this computer, you also need a backup. Keep the paper where you keep your passport.
+page-words-what = They unlock Allod if you forget your passphrase. If you lose this computer, you’ll also need a backup. Keep the paper with your passport.
 page-words-check = Check that you still have them
-page-words-right = All 24 words are right.
-page-lock-what = This page closes itself after 30 minutes; Allod keeps running. If you lock Allod, companies can’t reach you until you open it again.
+page-words-right = All 24 words are correct.
+page-lock-what = This page closes automatically after 30 minutes, but Allod keeps running. If you lock Allod, companies can’t reach you until you unlock it.
 page-lock-now = Lock now
 page-language-use = Use this language
-page-leaving = Leaving
-page-leaving-what = Everything that you have here, as one file that other programs can read.
+page-leaving = Export your data
+page-leaving-what = Everything you have here, in one file that other programs can read.
 page-export-contacts = Save your contacts for an address book (vCard)
 page-export-events = Save your events for a calendar (iCalendar)
 page-export-payments = Save your payments for a spreadsheet (CSV)
 page-export-energy = Save your meter readings for a spreadsheet (CSV)
-page-leaving-do = Take everything with you
+page-leaving-do = Export everything
 
 page-open = Open
 page-locked-title = Allod is locked
-page-locked-lead = Your data is closed, and companies can’t reach you until you open it.
+page-locked-lead = Your data is locked, and companies can’t reach you until you unlock it.
 page-closed-title = This page has closed
-page-closed-lead = Allod keeps running. Open the page to see your data again.
-page-locked-wrong = That passphrase doesn’t open it. Is Caps Lock on?
-page-locked-wrong-words = These words don’t open it. Check their spelling and their order.
-page-forgotten = Forgotten? Use your 24 words
+page-closed-lead = Allod is still running. Open the page again to see your data.
+page-locked-wrong = That’s not the right passphrase. Is Caps Lock on?
+page-locked-wrong-words = Those aren’t the right words. Check the spelling and the order.
+page-forgotten = Forgotten it? Use your 24 words
 
-page-first-what = Your data stays on this computer. You lend a company what it needs, and take it back. What a company has is always <mark>marked</mark>.
-page-first-benefit = Give Allod a file from your bank, and it shows you:
+page-first-what = Your data stays on this computer. You lend a company what it needs, and can take it back. What a company has is always <mark>marked</mark>.
+page-first-benefit = Give Allod a file from your bank and it will show you:
 page-first-gain-renews = what renews soon
-page-first-gain-dearer = what became dearer
-page-first-gain-letters = the letter that ends a contract
-page-first-try-offer = Want to see it work first?
-page-first-try-do = Try it with my bank’s file
-page-first-try = See what you pay regularly
-page-first-try-how = Allod finds your contracts in a statement, with what they cost and what became dearer. The file stays on this computer.
+page-first-gain-dearer = which prices went up
+page-first-gain-letters = a letter to cancel a contract
+page-first-try-offer = Want to see how it works first?
+page-first-try-do = Try it with my statement
+page-first-try = See your regular payments
+page-first-try-how = Allod looks through a statement to find your contracts, what they cost and which prices went up. The file stays on this computer.
 page-first-try-file = A statement from your bank
-page-first-try-where = On your bank’s website, look for “Export” or “Download”, and choose CSV or OFX. Take as many months as it offers.
-page-first-try-see = Show what is in it
-page-first-try-skip = Go on without a file
-page-first-try-none = Allod can’t read any payments in this file. It reads CSV, OFX, QIF and CAMT, but no PDF.
+page-first-try-where = On your bank’s website, look for “Export” or “Download” and choose CSV or OFX. Include as many months as you can.
+page-first-try-see = Show what’s in it
+page-first-try-skip = Continue without a file
+page-first-try-none = Allod can’t read any payments in this file. It reads CSV, OFX, QIF and CAMT, but not PDF.
 page-first-try-read = It read { $count ->
         [one] one line
        *[other] { $count } lines
@@ -756,72 +756,72 @@ page-first-try-read = It read { $count ->
 page-first-try-no-contract = Allod read { $count ->
         [one] one line
        *[other] { $count } lines
-    }, and found no contract yet
+    } but hasn’t found any contracts yet
 page-first-try-unsure = Allod has a question about this file
-page-first-try-later = It is not sure what each column means. It asks you right after the next steps.
-page-first-try-not-kept = Nothing is kept yet
-page-first-try-keep-how = Choose a passphrase and write down your 24 words. Allod then keeps this file, warns you before a contract renews, and writes the letter that ends it.
-page-first-try-keep = Keep it, and go on
-page-first-try-other = Use another file, or none
-page-first-try-kept = Your statement is in. Its contracts and figures are under My data.
-page-first-try-not-in = Your statement is not in yet.
+page-first-try-later = It isn’t sure what each column means. It will ask you straight after the next steps.
+page-first-try-not-kept = Nothing has been saved yet
+page-first-try-keep-how = Choose a passphrase and write down your 24 words. Allod will then save this file, warn you before a contract renews and write the letter to cancel it.
+page-first-try-keep = Save and continue
+page-first-try-other = Use a different file, or skip this
+page-first-try-kept = Your statement has been imported. You’ll find its contracts and figures under My data.
+page-first-try-not-in = Your statement hasn’t been imported yet.
 page-first-language = Continue in English
-page-first-before = Had Allod before?
+page-first-before = Used Allod before?
 page-first-use-words = Use your 24 words
 page-first-language-word = Language
 page-first-your-name = Your name
 page-first-step = Step { $number } of 5
-page-first-name = What is your name?
-page-first-name-where = As it appears on your letters. A company sees it when you connect it.
-page-first-name-none = Write down a short name, without characters such as /.
+page-first-name = What’s your name?
+page-first-name-where = As it appears on your post. Companies see it when you connect to them.
+page-first-name-none = Enter a short name, without characters such as /.
 page-first-passphrase = Choose your passphrase
-page-first-passphrase-how = Four or five words that only you would put together. They open Allod on this computer.
+page-first-passphrase-how = Four or five words that only you would put together. They unlock Allod on this computer.
 page-restart-title = When this computer restarts
-page-restart-what = Allod stays locked until you type your passphrase. Until then companies can’t reach you, and their requests have to wait.
-page-keyring = Open Allod when I log in
-page-keyring-means = This computer then keeps your passphrase beside your other passwords. Whoever gets into your computer gets into Allod too. You can change this later.
-page-keyring-opens = Allod opens when you log in.
-page-keyring-failed = This computer could not keep your passphrase. After a restart, Allod stays locked until you type it.
-page-keyring-stays = Allod now stays locked after a restart, but it could not remove your passphrase. Remove “Allod” from this computer’s saved passwords.
-page-notice-locked = Companies can’t reach you until you open it.
+page-restart-what = Allod stays locked until you enter your passphrase. Until then, companies can’t reach you and their requests have to wait.
+page-keyring = Unlock Allod when I log in
+page-keyring-means = This computer will store your passphrase with your other passwords. Anyone who gets into your computer can get into Allod too. You can change this later.
+page-keyring-opens = Allod will unlock when you log in.
+page-keyring-failed = This computer couldn’t store your passphrase. After a restart, Allod will stay locked until you enter it.
+page-keyring-stays = Allod will now stay locked after a restart, but it couldn’t remove your passphrase. Remove “Allod” from this computer’s saved passwords.
+page-notice-locked = Companies can’t reach you until you unlock it.
 page-notice-asks = Nothing is lent until you say yes.
-page-notice-no-answer = There is no answer yet.
+page-notice-no-answer = There’s no reply yet.
 page-notice-ends = A loan to { $peer } ends on { $day }
-page-notice-ends-then = You don’t have to do anything. You may be asked again.
-page-first-words = Write these 24 words on paper
-page-first-words-why = They open Allod if you forget your passphrase. They hold none of your data: if you lose this computer, you also need a backup.
-page-first-words-once = You can’t see them again later
-page-first-words-care = Allod shows them until you have typed three of them back, then it forgets them. Whoever reads them can open all that you have here, so don’t photograph them or send them by email.
-page-first-words-done = I wrote them down
+page-notice-ends-then = You don’t need to do anything. You may be asked again.
+page-first-words = Write these 24 words down on paper
+page-first-words-why = They unlock Allod if you forget your passphrase. They don’t contain any of your data, so if you lose this computer you’ll also need a backup.
+page-first-words-once = You won’t be able to see them later
+page-first-words-care = Allod shows them until you’ve confirmed three of them, then forgets them. Anyone who sees them can unlock everything you have here, so don’t photograph or email them.
+page-first-words-done = I’ve written them down
 page-first-words-again = See the words again
 page-first-check = What are words { $one }, { $two } and { $three }?
-page-first-check-why = So you know that your paper is right.
-page-first-check-wrong = <b>Not all three are right.</b> Look at your paper, or see the words again.
-page-first-check-right = <span class="best">All three are right.</span> Keep the paper where you keep your passport.
+page-first-check-why = This checks that you wrote them down correctly.
+page-first-check-wrong = <b>At least one word is wrong.</b> Check what you wrote down, or see the words again.
+page-first-check-right = <span class="best">All three are correct.</span> Keep the paper with your passport.
 page-first-word = Word { $number }
-page-first-details = Write your details down once
-page-first-details-why = They stay on this computer until you lend them. Leave out what you like.
-page-first-details-keep = Keep them
+page-first-details = Enter your details once
+page-first-details-why = They stay on this computer until you lend them. Fill in as much or as little as you like.
+page-first-details-keep = Save my details
 page-field-name = Name
-page-field-street = Street and number
+page-field-street = House number and street
 page-field-postcode = Postcode
 page-field-city = City
 page-field-phone = Phone
 page-field-email = Email
-page-restore-title = Bring your data back
-page-restore-lead = You need the copy that you saved, and your 24 words.
-page-restore-file = The copy
+page-restore-title = Restore your data
+page-restore-lead = You’ll need your backup and your 24 words.
+page-restore-file = Backup file
 page-restore-words = Your 24 words
 page-restore-passphrase = A passphrase for this computer
-page-restore-do = Bring it back
-page-restored = Your data is back. Don’t start Allod on the old computer any more.
+page-restore-do = Restore
+page-restored = Your data has been restored. Don’t start Allod on your old computer again.
 
-open-done = Allod opens in your browser.
-open-failed-how = Restart the computer and try again. In a terminal, “allod open” says why.
+open-done = Opening Allod in your browser.
+open-failed-how = Restart your computer and try again. To see what went wrong, run “allod open” in a terminal.
 open-no-browser = It needs a browser such as Firefox or Chromium.
 open-by-hand = Open this address on this computer within a minute, in Firefox, Chrome, Chromium, Edge or Brave. Safari can’t open it.
-cli-open-failed = Allod could not be started.
+cli-open-failed = Allod couldn’t start.
     .try = allod run
 help-open = Opens Allod in the browser, after setting it up and starting it if needed
-help-open-link = What a company’s web site gave you: web+allod:…
+help-open-link = The link from a company’s website: web+allod:…
 help-open-print = Print the address instead of opening it

@@ -2,110 +2,110 @@
 
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
     .try = --expires 10m
-connected-already = You and { $peer } are connected already.
-    .try = allod peers show { $peer }; if this is someone else, or they no longer know you, the same with --name and another name
-broken-off = The other side stopped before the six words were shown. Perhaps you are connected already.
+connected-already = You're already connected with { $peer }.
+    .try = allod peers show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
+broken-off = The other side stopped before the six words were shown. You may already be connected.
     .try = allod peers
-too-many-open = You already have { $most } open invitations. That is the limit.
+too-many-open = You already have { $most } open invitations. That's the limit.
     .try = allod invitations cancel
-not-an-invitation = This is not an invitation: it begins with "{ $begins }", and an invitation begins with "ALLOD:".
+not-an-invitation = This isn't an invitation. It starts with "{ $begins }", but invitations start with "ALLOD:".
     .try = the text that allod invite shows
 invitation-cut = The end of this invitation is missing.
-    .try = copy it whole, or use --image
-invitation-damaged = A character of this invitation is wrong.
+    .try = copy all of it, or use --image
+invitation-damaged = There's a wrong character in this invitation.
     .try = copy it again, or use --image
-invitation-newer = This invitation was made by a newer Allod (format { $version }).
-    .try = a newer Allod here too
+invitation-newer = This invitation was made with a newer version of Allod (format { $version }).
+    .try = update Allod on this computer
 invitation-expired = { $seconds ->
     [0] This invitation has expired.
     [one] This invitation expired { $seconds } second ago.
    *[other] This invitation expired { $seconds } seconds ago.
  }
     .try = ask them to run allod invite again; if they just did, check both clocks
-invitation-used = This invitation was used already. If that was not you, someone else tried.
-    .try = ask for a new one, sent in another way
-invitation-own = This invitation is your own.
+invitation-used = This invitation has already been used. If that wasn't you, someone else tried it.
+    .try = ask for a new one, sent a different way
+invitation-own = This is your own invitation.
     .try = allod accept on the other person's computer
-inviter-silent = Nobody answered at the addresses in this invitation.
+inviter-silent = There was no response from the addresses in this invitation.
     .try = check that allod invite is still running there, and that you can reach their network
-moved-not-proved = The computer at the addresses in this invitation did not prove that it is { $peer }. Nothing was changed.
-    .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that has you); if it has lost all its data, connect anew: allod accept without --moved
-moved-silent = Nobody answered for { $peer } at the addresses in this invitation. Nothing was changed.
+moved-not-proved = The computer at the addresses in this invitation didn't prove that it's { $peer }. Nothing was changed.
+    .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that holds your connection); if it has lost all its data, connect again from scratch: allod accept without --moved
+moved-silent = There was no response from { $peer } at the addresses in this invitation. Nothing was changed.
     .try = check that this computer is online, and ask { $peer } whether its Allod is running
-no-address = Nobody could use your invitation, because Allod is not listening on any address.
-    .try = allod doctor, which says how to listen, or allod accept with the code of the other side
-pairing-failed = The connection broke, or the computer that answered did not make this invitation.
+no-address = No one would be able to use your invitation, because Allod isn't listening on any address.
+    .try = allod doctor, which explains how to fix this, or allod accept with the other side's code
+pairing-failed = The connection was lost, or the computer that responded didn't create this invitation.
     .try = a new invitation
-words-differ = Not connected: you said that the words differ.
+words-differ = Not connected: you said the words don't match.
     .try = a new invitation, seen on the other person's own screen
 other-declined = Not connected: the other person said no.
-    .try = a new invitation, if both want it
-pairing-timed-out = Not connected: nobody confirmed in time.
+    .try = a new invitation, if you both want to connect
+pairing-timed-out = Not connected: no one confirmed in time.
     .try = a new invitation, with both people at their screens
-pairing-unheard = You confirmed, but { $peer } has not answered yet. Allod waits for up to 30 days.
+pairing-unheard = You confirmed, but { $peer } hasn't responded yet. Allod will wait for up to 30 days.
     .try = allod peers show { $peer }
-no-such-pairing = There is no such invitation.
+no-such-pairing = That invitation doesn't exist.
     .try = allod invitations
 pairing-cancelled = Not connected: the invitation was cancelled.
     .try = allod invite
-invite-nothing-asked = You named a purpose, but nothing to ask for.
-    .try = the same with --ask contact/me/email
-cli-not-a-picture = { $file } is not a PNG or JPEG picture.
+invite-nothing-asked = You gave a purpose but didn't ask for any details.
+    .try = the same command with --ask contact/me/email
+cli-not-a-picture = { $file } isn't a PNG or JPEG image.
     .try = a photo or a screenshot, or paste the text
-cli-picture-too-large = The picture { $file } is too large.
-    .try = a smaller picture, or paste the text
+cli-picture-too-large = The image { $file } is too large.
+    .try = a smaller image, or paste the text
 cli-no-code = No QR code could be read in { $file } ({ $width } x { $height }).
-    .try = a closer and straighter photo, or paste the text
-cli-other-code = The picture holds a QR code, but not an Allod invitation (it begins with "{ $begins }").
-    .try = a picture of the code that allod invite shows
-cli-code-too-long = The invitation is longer than a QR code can hold.
+    .try = a closer photo taken straight on, or paste the text
+cli-other-code = The image contains a QR code, but it isn't an Allod invitation (it starts with "{ $begins }").
+    .try = an image of the code that allod invite shows
+cli-code-too-long = The invitation is too long to fit in a QR code.
     .try = fewer addresses: allod run with one --listen
 
 ## Output.
 
-ask-invitation = Invitation (the text that begins with ALLOD:):{" "}
-ask-invitation-rest = The end is missing. The rest of it:{" "}
-invite-how = Show this to the other person, or send it. They type: allod accept
-    It works until { $expires }, while this command runs.
-invite-unseen = The invitation could not be shown, because the output is closed. It was withdrawn.
+ask-invitation = Invitation (the text that starts with ALLOD:):{" "}
+ask-invitation-rest = The end is missing. Enter the rest:{" "}
+invite-how = Show this to the other person, or send it to them. They should run: allod accept
+    It works until { $expires }, as long as this command is running.
+invite-unseen = The invitation couldn't be shown because the output is closed. It has been withdrawn.
     .try = allod invite, with its output on the screen or in a file
 invite-too-small = This window is too small for the QR code: allod invite --png FILE
-invite-here = Nobody outside this computer can use this code.
-invite-reach-none = For somebody in another home, you need a market that answers: allod market add URL
-invite-reach-market = Your code names your market, so it works from any network.
+invite-here = This code only works on this computer.
+invite-reach-none = To invite someone in another home, you need a market that's online: allod market add URL
+invite-reach-market = Your code includes your market, so it works from any network.
 invite-ways = Do you want to
       1  let other computers reach this one from now on, and show them the code
-      2  type in the code of the company instead
+      2  enter the company's code instead
 ask-way = 1 or 2?{" "}
 invite-picture = The QR code is in { $file }.
 accept-calling = Connecting…
-accept-missed = Allod does not reach { $peers } at present. If this invitation is from one of them, use it with: allod accept --moved NAME
-moved-how = Allod will look for { $peer } at { $addresses }. Only the real one can answer as { $peer }.
-    Whoever is there learns that you look for a company that you know, and nothing that you lend.
+accept-missed = Allod can't reach { $peers } at the moment. If this invitation is from one of them, use it with: allod accept --moved NAME
+moved-how = Allod will look for { $peer } at { $addresses }. No one else can respond as { $peer }.
+    Whoever is there will learn that you're looking for a company you know, but won't see anything you lend.
 moved-ask = Is this invitation from { $peer }?
-moved-done = { $peer } has proved who it is at its new address.
-moved-caught-up = It has now heard all that was waiting for it.
-moved-not-caught-up = It has not yet confirmed all that was waiting for it.
+moved-done = { $peer } has proved its identity at its new address.
+moved-caught-up = It has now received everything that was waiting for it.
+moved-not-caught-up = It hasn't yet confirmed everything that was waiting for it.
     .try = allod peers show { $peer }
 pairing-compare = Both screens must show the same words:
-pairing-account = This is for the account “{ $account }”. If that is the wrong account, say no.
-pairing-with = You are connecting with { $peer }.
-pairing-ask = Does the other screen show the same?
-pairing-waiting = Waiting until the other person has confirmed too…
-pairing-done = You are connected with { $peer }.
-pairing-next = Nothing is lent yet. To lend something: allod grant { SHELL($peer) } contact/me/city --purpose delivery
+pairing-account = This is for the account “{ $account }”. If that's the wrong account, say no.
+pairing-with = You're connecting with { $peer }.
+pairing-ask = Does the other screen show the same words?
+pairing-waiting = Waiting for the other person to confirm…
+pairing-done = You're connected with { $peer }.
+pairing-next = You haven't lent anything yet. To lend something: allod grant { SHELL($peer) } contact/me/city --purpose delivery
     To ask for something: allod ask { SHELL($peer) } contact/me/city --purpose delivery
 pairing-others = { $count ->
     [one] Someone else tried this invitation once.
-   *[other] Someone else tried this invitation, { $count } times.
- } If that was not you, ask for a new one, sent in another way.
-pairing-by-code = Anybody can print a code, or stick one over another. Connecting lends nothing, and a request will wait for your answer.
+   *[other] Someone else tried this invitation { $count } times.
+ } If that wasn't you, ask for a new one, sent a different way.
+pairing-by-code = Anyone can print a code or stick one over another. Connecting doesn't lend anything. Any request for details will wait for you to respond.
 pairing-by-code-ask = Do you want to connect?
-pairing-by-code-next = Nothing is lent yet. If it asks for something, you find that with: allod asks
-    Before it links you to your account there, it compares these six words with you:
+pairing-by-code-next = You haven't lent anything yet. To see if the company has asked for anything: allod asks
+    Before it links you to your account, it will compare these six words with you:
       { $words }
-    You find them again with: allod peers show { SHELL($peer) }
-invitations-cancelled = All open invitations are cancelled.
+    To see them again: allod peers show { SHELL($peer) }
+invitations-cancelled = All open invitations have been cancelled.
 no-invitations = There are no invitations.
 invitation-state-open = open
 invitation-state-used = used
@@ -114,35 +114,35 @@ invitation-state-cancelled = cancelled
 
 ## Events and history.
 
-event-paired = you are connected with { $peer }
+event-paired = you're connected with { $peer }
 event-pairing = connecting with someone
-log-paired-by-code = connected by a counter code; calls itself { $name } (not checked)
+log-paired-by-code = connected using a counter code; calls itself { $name } (not checked)
 log-paired = confirmed the words; calls itself { $name } (not checked)
 
 ## Help.
 
-help-invite = Shows an invitation, so that a company or a person can connect with you
+help-invite = Shows an invitation, so a company or person can connect with you
 help-invite-png = Write the QR code to this PNG file
 help-invite-svg = Write the QR code to this SVG file
 help-invite-expires = How long the invitation works [default: 2m]
-help-invite-account = The customer’s account: they see it before they confirm, and --about takes it
+help-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about
 help-invite-customer = Your own number for the customer, which they never see
-help-any-needed = Ask for this once you are connected, like contact/me/email; can be repeated
-help-any-welcome = Something that they may leave out; can be repeated
+help-any-needed = A detail to ask for once you're connected, such as contact/me/email; can be repeated
+help-any-welcome = An optional detail to ask for; can be repeated
 help-any-in-return = What they get in return
-help-any-lasts = For how long you ask, from the day on which they connect: 30d, 1y [default: until they take it back]
-help-any-own-terms = Your company’s own terms, by their name in allod terms
+help-any-lasts = How long you want it for, from the day they connect: 30d, 1y [default: until they take it back]
+help-any-own-terms = Your company’s own terms, as named in allod terms
 help-accept = Accepts an invitation, or the code at a company’s counter
-help-accept-text = The invitation, or a link or a message that holds it [default: ask, or read stdin]
+help-accept-text = The invitation, or a link or message containing it [default: ask, or read stdin]
 help-accept-image = A photo or screenshot of the QR code
-help-accept-moved = The invitation is from this company, which you know and which has moved
+help-accept-moved = The invitation is from this company, which you already know and which has moved
 help-invitations = Lists your recent invitations
 help-invitations-cancel = Cancels all open invitations
 
 ## The page, for somebody who scanned a counter code.
 
 page-by-code-title = Connect with { $peer }?
-page-by-code-sticker = Anybody can print a code, or stick one over another. Connecting lends nothing, and a request will wait for your answer.
+page-by-code-sticker = Anyone can print a code or stick one over another. Connecting doesn’t lend anything. Any request for details will wait for you to respond.
 page-by-code-yes = Yes, connect
 page-by-code-no = No, don’t connect
 page-by-code-nothing-lent = Nothing was lent.

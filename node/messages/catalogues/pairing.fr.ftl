@@ -27,13 +27,13 @@ invitation-used = Cette invitation a déjà servi. Si ce n’était pas vous, qu
 invitation-own = Cette invitation est la vôtre.
     .try = allod accept sur l’ordinateur de l’autre personne
 inviter-silent = Personne n’a répondu aux adresses de cette invitation.
-    .try = vérifier que allod invite tourne encore en face, et que son réseau est joignable
+    .try = vérifier qu’allod invite tourne encore en face, et que son réseau est joignable
 moved-not-proved = L’ordinateur aux adresses de cette invitation n’a pas prouvé qu’il est { $peer }. Rien n’a changé.
-    .try = une invitation qui vient directement de { $peer } (une grande entreprise doit la créer sur l’ordinateur qui vous connaît) ; si toutes ses données sont perdues, reliez-vous de nouveau : allod accept sans --moved
+    .try = une invitation envoyée directement par { $peer } (une grande entreprise doit la créer sur l’ordinateur qui vous connaît) ; si toutes ses données sont perdues, reliez-vous de nouveau : allod accept sans --moved
 moved-silent = Personne n’a répondu pour { $peer } aux adresses de cette invitation. Rien n’a changé.
     .try = vérifiez que cet ordinateur est en ligne, et demandez à { $peer } si son Allod tourne
 no-address = Personne ne pourrait utiliser votre invitation : Allod n’écoute sur aucune adresse.
-    .try = allod doctor, qui dit comment écouter, ou allod accept avec le code de l’autre côté
+    .try = allod doctor, qui dit comment écouter, ou allod accept avec le code de l’autre partie
 pairing-failed = La connexion a été coupée, ou l’ordinateur qui a répondu n’est pas à l’origine de cette invitation.
     .try = une nouvelle invitation
 words-differ = La mise en relation a échoué : vous avez dit que les mots diffèrent.
@@ -72,17 +72,17 @@ invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée
 invite-too-small = Cette fenêtre est trop petite pour le code QR : allod invite --png FICHIER
 invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
 invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un marché qui répond : allod market add URL
-invite-reach-market = Votre code indique votre marché : il marche donc depuis n’importe quel réseau.
+invite-reach-market = Votre code indique votre marché : il fonctionne donc depuis n’importe quel réseau.
 invite-ways = Voulez-vous
       1  laisser désormais les autres ordinateurs joindre celui-ci, et leur montrer le code
       2  taper plutôt le code de l’entreprise
 ask-way = 1 ou 2 ?{" "}
 invite-picture = Le code QR est dans { $file }.
 accept-calling = Connexion en cours…
-accept-missed = Allod ne joint pas { $peers } en ce moment. Si cette invitation vient de là, utilisez-la avec : allod accept --moved NOM
-moved-how = Allod va chercher { $peer } à { $addresses }. Personne d’autre ne peut répondre au nom de { $peer }.
-    Qui s’y trouve apprend que vous cherchez une entreprise que vous connaissez, et rien de ce que vous prêtez.
-moved-ask = Cette invitation vient-elle de { $peer } ?
+accept-missed = Allod n’arrive pas à joindre { $peers } en ce moment. Si cette invitation vient de là, utilisez-la avec : allod accept --moved NOM
+moved-how = Allod va chercher { $peer } à { $addresses }. Personne d’autre ne peut se faire passer pour { $peer }.
+    Quiconque s’y trouve apprendra que vous cherchez une entreprise que vous connaissez, mais rien de ce que vous prêtez.
+moved-ask = Cette invitation a-t-elle été envoyée par { $peer } ?
 moved-done = { $peer } a prouvé son identité à sa nouvelle adresse.
 moved-caught-up = Tout ce qui attendait lui est parvenu.
 moved-not-caught-up = Tout ce qui attendait n’est pas encore confirmé.
@@ -90,7 +90,7 @@ moved-not-caught-up = Tout ce qui attendait n’est pas encore confirmé.
 pairing-compare = Les deux écrans doivent montrer les mêmes mots :
 pairing-account = Il s’agit du compte « { $account } ». Si ce n’est pas le bon compte, dites non.
 pairing-with = Vous vous reliez à { $peer }.
-pairing-ask = L’autre écran montre-t-il les mêmes ?
+pairing-ask = L’autre écran montre-t-il les mêmes mots ?
 pairing-waiting = En attente de la confirmation de l’autre personne…
 pairing-done = Vous voilà en relation avec { $peer }.
 pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { SHELL($peer) } contact/me/city --purpose livraison
@@ -99,7 +99,7 @@ pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
    *[other] Quelqu’un d’autre a essayé cette invitation, { $count } fois.
  } Si ce n’était pas vous, demandez-en une nouvelle par un autre moyen.
-pairing-by-code = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et une demande attendra votre réponse.
+pairing-by-code = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et toute demande d’informations attendra votre réponse.
 pairing-by-code-ask = Voulez-vous vous relier ?
 pairing-by-code-next = Rien n’est encore prêté. Si l’entreprise vous demande quelque chose, vous le verrez avec : allod asks
     Avant de vous rattacher à votre compte chez elle, elle comparera avec vous ces six mots :
@@ -128,7 +128,7 @@ help-invite-expires = Durée de validité de l’invitation [par défaut : 2m]
 help-invite-account = Le compte du client : il le voit avant de confirmer, et --about l’accepte
 help-invite-customer = Votre propre numéro pour ce client, qu’il ne voit jamais
 help-any-needed = À demander une fois en relation, comme contact/me/email ; peut être répété
-help-any-welcome = Une information laissée au choix ; peut être répété
+help-any-welcome = Une information facultative ; peut être répété
 help-any-in-return = Ce que vous offrez en échange
 help-any-lasts = La durée demandée, à partir de la mise en relation : 30d, 1y [par défaut : jusqu’à la reprise]
 help-any-own-terms = Les conditions de votre entreprise, par leur nom dans allod terms
@@ -142,7 +142,7 @@ help-invitations-cancel = Annule toutes les invitations en cours
 ## La page, pour qui a scanné un code de comptoir.
 
 page-by-code-title = Vous relier à { $peer } ?
-page-by-code-sticker = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et une demande attendra votre réponse.
+page-by-code-sticker = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et toute demande d’informations attendra votre réponse.
 page-by-code-yes = Oui, me relier
 page-by-code-no = Non, ne pas me relier
 page-by-code-nothing-lent = Rien n’a été prêté.

@@ -3,13 +3,13 @@
 help-payments = Liste les paiements derrière un chiffre, le plus récent d’abord
 help-payments-company = Seulement ceux faits à cette entreprise, ou à toute personne que vous avez payée
 help-payments-category = Seulement cette catégorie, comme courses ; ou income (revenus), refunds (remboursements), own (vers vos comptes), repaid ou future
-help-payments-since = Le premier jour : une date, ou une durée écoulée (90d)
-help-payments-until = Le dernier jour
+help-payments-since = La date de début, ou une durée écoulée (90d)
+help-payments-until = La date de fin
 help-payments-more = La somme des montants est le chiffre d’allod insights : un paiement est positif, un remboursement négatif. Chaque devise est additionnée à part.
 
 ## Answers
 
-node-no-payment-category = La catégorie « { $name } » n’existe pas. Il y a : { $known }.
+node-no-payment-category = La catégorie « { $name } » n’existe pas. Voici les catégories : { $known }.
     .try = allod payments --category groceries
 payments-none = Aucun paiement ne correspond. Les revenus ont leur propre liste : allod payments --category income
 payments-total-line = Total : { $amount }, pour { $lines }.
@@ -56,6 +56,6 @@ payments-of-contract = Voici seulement les paiements qu’Allod attribue à un m
 payments-of-search = Voir les paiements à { $name }, avec leur total
 payments-choose = Choisir d’autres paiements
 payments-all-spending = Toutes les dépenses
-payments-since = Premier jour
-payments-until = Dernier jour
-payments-show = Les afficher
+payments-since = Date de début
+payments-until = Date de fin
+payments-show = Afficher les paiements

@@ -1,153 +1,153 @@
 ## Doubts after a restore.
 
-doubt-paused = { $peer } says it restored its data from a copy. In case that copy was stolen, it gets nothing from you until { $at }.
+doubt-paused = { $peer } says it restored its data from a backup. In case the backup was stolen, it won't get anything from you until { $at }.
     .try = wait, or ask { $peer } whether it did this, then: allod resume { $peer }
-doubt-backup-waits = A computer says it is { $peer }, restored from a copy that last heard from you on { $at }. It gets nothing unless you say yes.
+doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It won't get anything unless you say yes.
     .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
-doubt-rival-let-in = On { $at } two computers said they were { $peer }, and a restored copy has since taken its place. If you do nothing, it gets what you lend within three days.
-    .try = ask { $peer }; if a copy was stolen: allod forget { $peer }
-doubt-rival = On { $at } a second computer said it was { $peer }, and did not take its place. Somebody may have a copy of that data.
-    .try = ask { $peer }; if a copy was stolen: allod forget { $peer }
-doubt-contested = Two computers say they are { $peer }. Nothing more is shared with either of them.
-    .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore once more and ask for your yes
-doubt-we-are-older = Your data here is an older copy than the one { $peer } knows. { $peer } may still read what you lent from the newer copy, even if it is not listed here.
-    .try = use the newer copy of your data, if you have it; else allod forget { $peer }, which stops the reading once { $peer } is reached
-doubt-we-are-replaced = { $peer } says that another computer has taken your place with a copy of your data. Nothing more is shared with { $peer }.
+doubt-rival-let-in = On { $at } two computers said they were { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days.
+    .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }
+doubt-rival = On { $at } a second computer said it was { $peer }, but didn't take over. Someone may have a copy of that data.
+    .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }
+doubt-contested = Two computers say they are { $peer }. Sharing with both has stopped.
+    .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore again and ask for your approval
+doubt-we-are-older = Your data here is older than the version { $peer } last saw. { $peer } may still be able to read what you lent from the newer version, even if it isn't listed here.
+    .try = use the newer version of your data, if you have it; otherwise allod forget { $peer }, which ends its access once { $peer } can be reached
+doubt-we-are-replaced = { $peer } says another computer has taken your place using a copy of your data. Sharing with { $peer } has stopped.
     .try = tell { $peer } to end the connection, type allod forget { $peer }, then connect again
-doubt-we-are-contested = { $peer } has met two computers that say they are you, and shares nothing more with either.
+doubt-we-are-contested = { $peer } has heard from two computers claiming to be you, and has stopped sharing with both.
     .try = stop Allod on your old computer, type allod forget { $peer }, then connect again
-doubt-we-have-a-rival = On { $at } { $peer } met a second computer that said it was you. That computer has a copy of your data.
-    .try = if it is yours, allod stop on the one that you no longer use; if not: allod forget { $peer }, then connect again
-doubt-we-are-paused = Because you restored your data, { $peer } lends you nothing until { $at }.
-    .try = wait, or tell { $peer } that it was you: it can end the pause
-doubt-we-are-connected = { $peer } is still connected to another computer of yours, and does not let this one in.
-    .try = allod stop on your old computer; if that one is not running, tell { $peer }
-doubt-we-need-a-yes = { $peer } has to say yes to this copy of your data: it is very old, was restored too often, or is in use elsewhere.
-    .try = tell { $peer } that it was you, and leave Allod running
-peer-paused = { $peer } says it restored its data from a copy, and gets nothing from you for now.
+doubt-we-have-a-rival = On { $at }, { $peer } heard from a second computer claiming to be you. That computer has a copy of your data.
+    .try = if it's yours, run allod stop on the one you no longer use; if not: allod forget { $peer }, then connect again
+doubt-we-are-paused = Because you restored your data, { $peer } won't lend you anything until { $at }.
+    .try = wait, or tell { $peer } it was you, so it can end the pause
+doubt-we-are-connected = { $peer } is still connected to another of your computers and won't accept this one.
+    .try = allod stop on your old computer; if it isn't running there, tell { $peer }
+doubt-we-need-a-yes = { $peer } needs to approve this backup of your data, because it's very old, has been restored too often or is in use elsewhere.
+    .try = tell { $peer } it was you, and leave Allod running
+peer-paused = { $peer } says it restored its data from a backup, and won't get anything from you for now.
     .try = allod resume { $peer }
-contested = Nothing more is shared with { $peer }: its data or yours is in use on two computers.
+contested = Sharing with { $peer } has stopped because its data or yours is in use on two computers.
     .try = allod peers show { $peer }
-no-backup-waits = No restored copy of { $peer } is waiting for your yes.
+no-backup-waits = No restored backup from { $peer } is waiting for your approval.
     .try = allod peers show { $peer }
-told-paused = { $peer } gets this later: it says it restored its data from a copy, so what you lend it is paused.
+told-paused = { $peer } will get this later. It says it restored its data from a backup, so your loans to it are paused.
     .try = allod peers show { $peer }
-told-contested = { $peer } does not get this: its data or yours is in use on two computers.
+told-contested = { $peer } won't get this because its data or yours is in use on two computers.
     .try = allod peers show { $peer }
-peer-state-paused = paused: it restored a copy
-peer-state-contested = stopped: two computers in one name
-event-doubt = a second computer says it is { $peer }, or you; allod peers show tells more
+peer-state-paused = paused: it restored a backup
+peer-state-contested = stopped: two computers using one name
+event-doubt = a second computer says it is { $peer }, or you; for details, see allod peers show
 log-doubt-lifted = ended the pause after a restore
-log-doubt-rival = met a second computer that used the other side's name
-log-doubt-paused = paused lending, because the other side restored a copy
+log-doubt-rival = heard from a second computer using the other side's name
+log-doubt-paused = paused lending, because the other side restored a backup
 log-doubt-contested = stopped sharing, because two computers used the other side's name
 
 ## Errors.
 
-no-peer = You are not connected with anyone called "{ $name }".{ $has-nearest ->
+no-peer = You're not connected with anyone called "{ $name }".{ $has-nearest ->
     [yes] {" "}Did you mean { $nearest }?
    *[no] {""}
  }
     .try = allod peers
-bad-petname = You cannot use "{ $name }" as a name. A name is short, has no slash, does not begin like an id (a-, g-), and is not "everybody" or "nobody".
+bad-petname = You can't use "{ $name }" as a name. A name must be short. It can't contain a slash, start like an ID (a-, g-), or be "everybody" or "nobody".
     .try = a short name, for example acme
-petname-taken = You already call someone else "{ $name }".
+petname-taken = You're already using the name "{ $name }" for someone else.
     .try = allod peers
-older-copy = Your data here is an older copy than the one { $peer } knows, so nothing more is shared with it.
-    .try = the newer copy of your data, if you have it; else allod forget { $peer }, then connect again
-forked = You and { $peer } have different histories. Both are kept, and nothing more is shared.
+older-copy = Your data here is older than the version { $peer } last saw, so sharing with it has stopped.
+    .try = the newer version of your data, if you have it; otherwise allod forget { $peer }, then connect again
+forked = You and { $peer } have different histories. Both have been kept, but sharing has stopped.
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 peer-closed = You and { $peer } are no longer connected.
     .try = allod invite
-peer-too-old = { $peer } uses an older Allod that cannot read this. Nothing was sent.
+peer-too-old = { $peer } uses an older version of Allod that can't read this. Nothing was sent.
     .try = ask them to update Allod, then try again
-peer-restored = Your data was restored from a copy, so what you lend { $peer } is paused.
+peer-restored = Your data was restored from a backup, so your loans to { $peer } are paused.
     .try = allod resume { $peer }
-not-heard-yet = You have not heard from { $peer } since your data was restored. It may know of changes that your copy lacks.
+not-heard-yet = You haven't heard from { $peer } since your data was restored. It may know about changes that aren't in your backup.
     .try = again when { $peer } is online (allod peers)
-not-suspended = Nothing that you lend { $peer } is paused.
+not-suspended = None of your loans to { $peer } are paused.
     .try = allod grants --given { $peer }
-peer-pending = You are not connected with { $peer } yet. You must both confirm the six words.
+peer-pending = You're not connected with { $peer } yet. You must both confirm the six words.
     .try = allod invite
 
 ## Output.
 
-no-peers = You are not connected with anyone yet.
+no-peers = You're not connected with anyone yet.
 calls-itself = { $name } (not checked)
 unproven = It calls itself { $name }; nobody has checked this.
 about-peer = This is about { $peer }.
 online = online
 never-seen = not seen yet
-bad-account = An account cannot be called "{ $account }": --about uses that word for all customers, or for none.
+bad-account = An account can't be called "{ $account }", because --about uses that word to mean all customers or none.
     .try = the same command with the customer’s number
-only-companies-accounts = Only a company gives accounts to its customers.
+only-companies-accounts = Only a company can give accounts to its customers.
     .try = allod peers rename OLD NEW
 peer-account-set = { $has-account ->
     [yes] { $peer } now has the account { $account }.
-   *[no] { $peer } has no account now.
+   *[no] { $peer } no longer has an account.
  }
-peer-self-named = { $peer } may be a name that they chose themselves, so --about does not take it. Make sure who they are, and give them their account.
+peer-self-named = { $peer } may be a name they chose themselves, so you can't use it with --about. Check who they are, then set their account.
     .try = allod peers account { $id } ACCOUNT
 peer-column-account = Account
 peer-column-id = Id
 peer-column-customer = Customer number
 peer-customer-set = { $has-number ->
     [yes] { $peer } now has the customer number { $number }.
-   *[no] { $peer } has no customer number now.
+   *[no] { $peer } no longer has a customer number.
  }
-peer-customer-words = { $peer } came by your counter code or by choosing an offer, which anybody can do. Does the customer whom you mean see these six words: { $words }?
+peer-customer-words = { $peer } connected by using your counter code or choosing an offer, which anyone can do. Does the customer you have in mind see these six words: { $words }?
 help-peers-customer = For a company: links a customer to one of your customer numbers, which they never see
-help-peers-customer-peer = The customer’s id or name
-help-peers-customer-number = The number, as your files and systems write it
-help-peers-customer-remove = Take the number away; their records stay theirs
+help-peers-customer-peer = The customer’s ID or name
+help-peers-customer-number = The number, as it appears in your files and systems
+help-peers-customer-remove = Remove the number; their records stay theirs
 page-company-account = Their account with you is { $account }.
-page-company-self-named = They may have chosen their present name themselves. Records are filed only under an account, or under a name that you typed.
-help-peers-account = For a company: sets a customer’s account, which --about takes
-help-peers-account-peer = The customer’s name or id
-help-peers-account-account = The account, as your files write it
-help-peers-account-remove = Take the account away; their records stay theirs
+page-company-self-named = They may have chosen their current name themselves. Records are only filed under an account or a name you entered.
+help-peers-account = For a company: sets a customer’s account, for use with --about
+help-peers-account-peer = The customer’s name or ID
+help-peers-account-account = The account, as it appears in your files
+help-peers-account-remove = Remove the account; their records stay theirs
 peer-renamed = { $old } is now called { $new } on this computer.
 sync-started = { $has-peer ->
     [yes] Contacting { $peer }.
-   *[no] Contacting everyone you are connected with.
+   *[no] Contacting everyone you're connected with.
  }
-no-grants-with = Nothing is lent between you and { $peer }.
+no-grants-with = There are no loans between you and { $peer }.
 peer-state-paired = connected
-peer-state-visited = in touch when there is news
+peer-state-visited = in touch when something changes
 peer-column-next-visit = Next contact by
 peer-state-offline = offline
 peer-state-unreached = not reached
-peer-state-unanswered = has not answered
-peer-untold = { $peer } has not heard that it no longer gets { $things }: it was not reached since { $since }. { $reading ->
-    [until] It can still read its copy, until { $until } at the latest.
-    [over] Its time to read its copy ran out on { $until }.
-   *[open] It can read its copy until it hears of this.
+peer-state-unanswered = hasn't responded
+peer-untold = { $peer } hasn't been told that it no longer gets { $things }, because Allod hasn't reached it since { $since }. { $reading ->
+    [until] It can still read its copy until { $until } at the latest.
+    [over] Its access to its copy ended on { $until }.
+   *[open] It can read its copy until it hears about this.
  }
-    .try = leave Allod running, and it keeps trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
+    .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
-peer-state-older = stopped: your data is an older copy
+peer-state-older = stopped: your data is an older version
 peer-state-restored = paused after a restore
 peer-state-closed = disconnected
 kind-person = person
 kind-vendor = company
 kind-agent = assistant
-peer-unreachable = no answer at any of its addresses
-peer-refused = a computer at its address answered but did not recognise you
-concern-clock-ahead = The clock of { $peer } is { $count } minutes ahead of yours. Taking back still works, but you may lose access to what it lends you.
+peer-unreachable = no response from any of its addresses
+peer-refused = a computer at its address responded but didn't recognise you
+concern-clock-ahead = The clock used by { $peer } is { $count } minutes ahead of yours. Taking back still works, but you may lose access to what it lends you.
     .try = check the date and time on this computer; if they are right, tell { $peer }
-concern-clock-behind = The clock of { $peer } is { $count } minutes behind yours. Taking back still works, but it may lose access to what you lend.
+concern-clock-behind = The clock used by { $peer } is { $count } minutes behind yours. Taking back still works, but it may lose access to what you lend.
     .try = check the date and time on this computer; if they are right, tell { $peer }
-concern-false-claim = { $peer } claimed that your data here is an older copy, and could not prove it. The claim was ignored.
+concern-false-claim = { $peer } claimed that your data here is an older version but couldn't prove it. The claim was ignored.
     .try = ask { $peer } why; if you no longer trust it, allod forget { $peer }
-concern-old-keys = The keys that you share with { $peer } are { $count } days old. They should change every month.
-    .try = allod sync { $peer }; if the keys stay old, ask it to update its program
-peer-by-code = You are connected by a counter code or a chosen offer. Before the company links an account, both sides compare these six words: { $words }
-concern-over-quota = The disk is nearly full, and { $peer } has used up its share. What it sends now has to wait.
-    .try = make room on this disk
-concern-older = { $peer } uses an older Allod that cannot read something you sent. It will be read after an update.
+concern-old-keys = The keys you share with { $peer } are { $count } days old. They should change every month.
+    .try = allod sync { $peer }; if the keys don't change, ask it to update its software
+peer-by-code = You connected by using a counter code or choosing an offer. Before the company links an account, both sides compare these six words: { $words }
+concern-over-quota = The disk is nearly full, and { $peer } has used up its share. Anything it sends now will have to wait.
+    .try = free up space on this disk
+concern-older = { $peer } uses an older version of Allod that can't read something you sent. It will be read once they update.
     .try = ask them to update Allod
-concern-newer = { $peer } sent something that your Allod is too old to read. It is kept until you update.
+concern-newer = { $peer } sent something that your Allod is too old to read. It will be kept until you update.
     .try = update Allod
 peer-misbehaved = it sent something that breaks the rules, and Allod refused it
 
@@ -156,23 +156,23 @@ peer-misbehaved = it sent something that breaks the rules, and Allod refused it
 event-peer-online = { $peer } is online
 event-peer-offline = { $peer } is offline
 event-closed = you and { $peer } are no longer connected
-event-forked = nothing more is shared with { $peer }: your histories differ
-event-peer-restored = { $peer } restored its data from a copy
-event-resumed = { $peer } gets its things again
-event-notice = { $peer } sent a notice; allod log shows it
+event-forked = sharing with { $peer } has stopped: your histories differ
+event-peer-restored = { $peer } says it restored its data from a backup
+event-resumed = your loans to { $peer } have resumed
+event-notice = { $peer } sent a notice; see allod log
 log-profile = changed name or addresses; calls itself { $name } (not checked)
-log-mailbox = started again; calls itself { $name } (not checked)
-log-resumed = listed what is still open after a restore
+log-mailbox = restarted; calls itself { $name } (not checked)
+log-resumed = listed what is still active after a restore
 log-closed = disconnected
-log-rekey = a step of the monthly change of keys
+log-rekey = a step in the monthly key change
 log-speaks = said what its version of Allod can read
-log-too-old = cannot read message { $seq } until Allod is updated
-log-dropped = received message { $seq } but will not act on it
+log-too-old = can't read message { $seq } until Allod is updated
+log-dropped = received message { $seq } but won't act on it
 log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 
-help-peers = Lists the companies and people that you are connected with
+help-peers = Lists the companies and people you're connected with
 help-peers-show = Shows the details of one of them
 help-peers-rename = Changes what you call one of them
 help-peers-rename-old = The current name
@@ -181,64 +181,64 @@ help-sync = Sends and fetches changes now
 
 ## The page, where the other side is a person.
 
-page-untold-do-person = Allod keeps trying while it runs. You can also tell { $peer } yourself. If they have a new computer or address, ask them for a new code.
+page-untold-do-person = Allod keeps trying while it’s running. You can also tell { $peer } yourself. If they have a new computer or address, ask them for a new code.
 page-calls-itself-person = They call themselves “{ $name }”; nobody has checked this.
-page-company-it-asks-person = They ask for { $count ->
-    [one] one thing
-   *[other] { $count } things
+page-company-it-asks-person = They’re asking for { $count ->
+    [one] one detail
+   *[other] { $count } details
  }.
-page-company-away-person = <b>Can’t be reached { $since }.</b> What you change waits here and goes out when they can be reached again.
-page-company-pending-person = <b>Not connected yet:</b> they have not said yes.
+page-company-away-person = <b>Unreachable { $since }.</b> Your changes will be sent when they can be reached again.
+page-company-pending-person = <b>Not connected yet:</b> they haven’t confirmed.
 page-company-told-person = What they told you
-page-company-rename-person = Call them something else
+page-company-rename-person = Rename
 page-company-call-person = What do you want to call them?
 page-gifts-title-person = What they lend you
 page-held-lent-person = Lent to you. They can take it back.
-page-give-back-what-person = Your copy is dropped, and they are told.
-page-used-title-person = They used your things { $count ->
+page-give-back-what-person = Your copy will be removed, and they’ll be told.
+page-used-title-person = They used your details { $count ->
     [one] once
    *[other] { $count } times
  } in { $month }
 page-used-what-person = What they used
-page-used-counted-person = { $peer } counts this and signs it.
-page-end-what-person = You take back whatever you lend, and { $peer } can’t ask you to lend anything again.
-page-end-silence-person = { $peer } can’t ask you to lend anything again, unless you two reconnect.
-page-take-back-nothing-new-person = From now on they get nothing new.
-page-take-back-drop-person = They must drop their copy and say so. You see when they have.
-page-may-remember-person = They may remember what they have already read.
-page-taken-you-at-person = { $at }. They get nothing new.
-page-taken-away-person = { $peer } can’t be reached now. They hear of this if they can be reached again.
-page-taken-waiting-person = Waiting for { $peer } to say that the copy is dropped
-page-taken-dropped-person = { $peer } says that the copy is dropped
-page-taken-until-person = Usually within minutes. If they don’t answer, they may read their copy until { $day }.
+page-used-counted-person = { $peer } keeps this count and signs it.
+page-end-what-person = You’ll take back anything you’ve lent, and { $peer } won’t be able to ask you to lend anything again.
+page-end-silence-person = { $peer } won’t be able to ask you to lend anything again unless you reconnect.
+page-take-back-nothing-new-person = They won’t get anything new from now on.
+page-take-back-drop-person = They must delete their copy and tell you. You’ll see when they say they have.
+page-may-remember-person = They may remember what they’ve already read.
+page-taken-you-at-person = { $at }. They won’t get anything new.
+page-taken-away-person = { $peer } can’t be reached right now. They’ll be told if they can be reached again.
+page-taken-waiting-person = Waiting for { $peer } to say they’ve removed their copy
+page-taken-dropped-person = { $peer } says they’ve removed their copy
+page-taken-until-person = This usually takes a few minutes. If they don’t respond, they may be able to read their copy until { $day }.
 page-ask-purpose-person = They want this { $purpose }.
 page-ask-words-person = You compared the six words with them on { $day }.
-page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says that this is needed.
+page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says they need this.
 page-ask-until-shorter-person = In 3 months. They can ask you again.
 page-ask-once-person = They get this once, as it is now.
-page-ask-reference-person = They keep no copy: each time they look, they ask this computer.
-page-ask-may-remember-person = You can take it back at any time. From then on { $peer } gets nothing new. They may remember what they have already read.
-page-lent-waits-person = They get this as soon as they can be reached.
-page-lent-see-person = Each time they use something, you see it under <a href="/">Today</a>.
+page-ask-reference-person = They don’t keep a copy. Each time they look, it’s fetched from this computer.
+page-ask-may-remember-person = You can take it back at any time. After that, { $peer } won’t get anything new. They may remember what they’ve already read.
+page-lent-waits-person = They’ll get this as soon as they can be reached.
+page-lent-see-person = Each time they use something, you’ll see it in <a href="/">Today</a>.
 page-lent-has-person = They have { $count ->
     [one] it
-   *[other] these { $count } things
+   *[other] these { $count } details
  } now.
-page-end-takes-person = You take back what { $peer } has. They must drop their copies of what you lent.
+page-end-takes-person = You’ll take back what { $peer } has. They must delete their copies of what you lent.
 
 ## A company's feed and systems
 
-only-companies = This is for a company. This Allod belongs to a person.
+only-companies = This is only for companies. This Allod belongs to a person.
     .try = allod --home FOLDER init --kind vendor
-system-unknown = No system is called { $name }.
+system-unknown = There's no system called { $name }.
     .try = allod systems
-system-name-taken = A system is already called { $name }.
+system-name-taken = There's already a system called { $name }.
     .try = allod systems
-system-bad-name = "{ $name }" can't be the name of a system. Use up to 64 letters and digits, with - _ or . between them.
+system-bad-name = You can't use "{ $name }" as a system name. Use up to 64 letters and digits, with - _ or . between them.
     .try = allod systems add crm
-system-too-many = There are already { $most } systems, and there can't be more.
+system-too-many = You already have { $most } systems. That's the limit.
     .try = allod systems
-feed-bad-cursor = This is not a cursor of the feed.
-    .try = send the "cursor" of the feed's last answer, unchanged
+feed-bad-cursor = This isn't a cursor for the feed.
+    .try = send the "cursor" from the feed's last response, unchanged
 feed-old-cursor = This cursor is from before a restore, or from another company. Nothing was confirmed.
-    .try = read the feed again from its beginning
+    .try = read the feed again from the beginning

@@ -103,7 +103,7 @@ remove-ask = Retirer définitivement { $record } ?
 remove-done = { $count } { $count ->
     [one] information retirée
    *[other] informations retirées
- }. Les copies de vos données déjà enregistrées ne changent pas.
+ }. Les sauvegardes déjà faites ne changent pas.
 no-records = Il n’y a pas de fiches.
 nothing-lent-here = On ne vous prête rien à cet endroit.
 no-versions = Il n’y a pas de versions.
@@ -145,4 +145,4 @@ help-list = Liste les fiches et leur contenu, sans les valeurs
 help-list-prefix = Une catégorie comme contact, ou une fiche comme contact/me
 help-history = Affiche toutes les versions d’une information
 help-remove = Retire définitivement une information ou une fiche, et prévient ses destinataires
-help-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les copies de vos données déjà enregistrées.
+help-remove-more = Ceux à qui vous l’avez prêtée peuvent s’en souvenir. Elle reste aussi dans les sauvegardes déjà faites.

@@ -1,5 +1,5 @@
 resume-ask-sure = Est-ce bien { $peer } ? Tout ce que vous lui prêtez lui sera envoyé.
-resume-backup-done = La copie de { $peer } sera acceptée à sa prochaine connexion.
+resume-backup-done = Allod acceptera { $peer } à sa prochaine connexion.
 resume-ask = Prêter de nouveau ces données à { $peer } ?
 resume-done = { $count } { $count ->
     [one] prêt est relancé
@@ -7,7 +7,7 @@ resume-done = { $count } { $count ->
  }.
 forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
 forget-told = { $peer } est au courant.
-forget-readable = Tant que { $peer } ne l’a pas appris, sa copie de ce que vous prêtiez reste lisible{ $has-until ->
+forget-readable = Tant que le message n’est pas parvenu à { $peer }, sa copie de ce que vous prêtiez reste lisible{ $has-until ->
     [yes] , jusqu’au { $until } au plus tard.
    *[no] .
  }
@@ -15,7 +15,7 @@ forget-done = Vous et { $peer } n’êtes plus en relation.{ $count ->
     [0] {""}
    *[other] {" "}Ce que vous prêtiez est repris.
  }
-help-resume-backup = Accepter une copie restaurée de ses données qui attend votre accord
+help-resume-backup = Accepter une sauvegarde restaurée de ses données qui attend votre accord
 help-resume = Relance les prêts en pause, après avoir affiché ce qui serait envoyé
 help-resume-more = Une restauration met tous vos prêts en pause. Vous pouvez les relancer dès que leur destinataire a été en ligne. Les anciens prêts d’une entreprise avec * sont aussi en pause : vérifiez les lignes de chaque client, et complétez avec allod set FICHE --about NOM.
 help-forget = Met fin à une relation et à tous les prêts entre vous

@@ -2,7 +2,7 @@
 
 review-unknown = Nothing called { $id } is waiting for your review.
     .try = allod review
-review-first = Since the restore, nobody has confirmed which systems hold customers’ data, so this answer could leave some out.
+review-first = Since the restore, no one has confirmed which systems hold customers’ data, so this reply could leave some out.
     .try = allod review
 
 ## Output.
@@ -10,38 +10,38 @@ review-first = Since the restore, nobody has confirmed which systems hold custom
 review-none = Nothing is waiting for your review.
 review-waits = The restore needs your review. Until then, some keys, counter codes or confirmations of deletion are on hold.
     .try = allod review
-review-systems = No customer is told that their data was dropped until you confirm which systems keep copies. { $count ->
-        [0] The backup knows of none.
-       *[other] The backup knows of these: { $systems }.
+review-systems = Customers won’t be told their data has been removed until you confirm which systems keep copies. { $count ->
+        [0] The backup doesn’t list any.
+       *[other] The backup lists these: { $systems }.
     } Add any that are missing with allod systems add or allod mirror set.
     .try = once the list is complete: allod review --approve { $id }
-review-key = The key { $name } ({ $scopes }) is off, since you may have removed it after the backup.
+review-key = The key { $name } ({ $scopes }) is turned off, because you may have removed it after the backup.
     .try = allod review --approve { $id }, or allod keys remove { $id }
-review-code = The counter code ({ $made }) is off, since you may have withdrawn it after the backup.
+review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
     .try = allod review --approve { $id }, or allod code remove { $id }
 
 ## The page.
 
-review-title = Review what the backup brought back
-review-why = A backup knows nothing of what you changed later. Keys and counter codes stay off, and customers are not told that their data was dropped, until you approve each item.
-review-done = Everything is reviewed
+review-title = Review what was restored
+review-why = A backup doesn’t include changes you made later. Until you approve each item, keys and counter codes stay turned off, and customers aren’t told their data has been removed.
+review-done = Everything has been reviewed
 review-page-systems = Systems that keep copies of customers’ data
 review-page-systems-how = { $count ->
-        [0] The backup knows of none.
-       *[other] The backup knows of { $systems }.
-    } If you connected a database or another program later, connect it again first.
+        [0] The backup doesn’t list any.
+       *[other] The backup lists { $systems }.
+    } If you connected a database or another program after the backup, reconnect it first.
 review-page-complete = The list is complete
 review-page-key = Key { $name }
-review-page-key-how = It allows: { $scopes }. Remove it if you did so after the backup.
+review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
 review-page-turn-on = Turn on
 review-page-remove = Remove
 review-page-removed = Removed.
-review-page-codes-off = Since the restore, some of these codes are off. <a href="/review">Review them</a> before you print one.
+review-page-codes-off = Some of these codes have been turned off since the restore. <a href="/review">Review them</a> before you print one.
 review-page-approved = Approved.
 
 ## Help.
 
-help-review = Lists the keys, counter codes and systems that wait for your review after a restore
-help-review-approve = Turns this key or code on again; “systems” confirms that their list is complete
+help-review = Lists the keys, counter codes and systems waiting for your review after a restore
+help-review-approve = Turns this key or code back on; “systems” confirms that the list of systems is complete

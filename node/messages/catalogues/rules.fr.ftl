@@ -10,11 +10,11 @@ rules-nothing-lent = Une règle ne peut rien prêter à { $peer }. Elle ne prêt
 ## Output.
 
 rules-none = Vous n’avez pas encore de règle.
-rules-added = Allod suit désormais cette règle. Pour y mettre fin : allod rules remove { $id }
-rules-waiting = Une demande de { $peer } attend encore, que cette règle aurait refusée. Pour la refuser : allod decline { $id }
-rules-ended = La règle a pris fin. Ce qui est prêté reste prêté.
+rules-added = Allod suit désormais cette règle. Pour la supprimer : allod rules remove { $id }
+rules-waiting = { $peer } attend encore votre réponse à une demande d’informations que cette règle aurait refusée. Pour la refuser : allod decline { $id }
+rules-ended = La règle a été retirée. Ce qui est prêté reste prêté.
 rules-kept = Allod ne vous rappellera plus ce prêt.
-rules-limits = Elle ne reçoit que ce que vous lui avez prêté vous-même, dans le même but et pas plus longtemps. Jamais votre santé, vos papiers ni vos numéros de compte.
+rules-limits = Elle ne reçoit que ce que vous lui avez prêté vous-même, dans le même but et pas plus longtemps. Elle ne reçoit jamais ainsi vos données de santé, vos papiers d’identité ni vos numéros de compte.
 rules-lent = Votre règle a prêté { $things } à { $peer } ({ $when }).
 rules-loan-over = Ce prêt est terminé.
 rules-keep = Si cela vous convient : allod rules keep { $id }
@@ -58,10 +58,10 @@ page-rules-something = quelque chose
 page-rules-or = ou
 page-rules-ads = pour de la publicité
 page-rules-what-contacts = vos contacts
-page-rules-what-identity = vos papiers
+page-rules-what-identity = vos papiers d’identité
 page-rules-what-account = vos comptes
 page-rules-what-transaction = vos paiements
-page-rules-end = Arrêter cette règle
+page-rules-end = Supprimer cette règle
 page-rules-gets = Elle reçoit { $things } à sa prochaine demande.
 page-rules-idle = Elle ne reçoit rien pour l’instant : vous répondrez vous-même à sa prochaine demande.
 page-rules-answered = { $count ->
@@ -79,7 +79,7 @@ page-rules-refuse-do = Toujours dire non
 page-rules-lend = Choisir une entreprise
 page-rules-which = Quelle entreprise reçoit de nouveau ce qu’elle avait ?
 page-rules-lend-do = Prêter de nouveau sans me consulter
-page-rules-waiting = Une demande de { $peer } attend encore, que cette règle aurait refusée.
+page-rules-waiting = { $peer } attend encore votre réponse à une demande d’informations que cette règle aurait refusée.
 page-rules-waiting-no = Dire non à { $peer } maintenant
 page-rules-added = Allod suit désormais cette règle.
 page-rules-lent = Votre règle a de nouveau prêté à { $peer }
@@ -93,13 +93,13 @@ page-rules-flags = Avant de répondre
 
 ## Help.
 
-help-rules = Montre à qui vous dites toujours non, et qui reçoit de nouveau
+help-rules = Montre à qui vous dites toujours non, et qui reçoit de nouveau les mêmes informations
 help-rules-add = Ajoute une règle, qui répond désormais sans vous consulter
 help-rules-add-action = refuse (dire non) ou lend (prêter de nouveau ce que vous avez prêté vous-même)
 help-rules-add-who = Le nom de l’entreprise [sinon n’importe qui, seulement pour refuser]
 help-rules-add-purpose = Seulement dans ce but, par exemple marketing
 help-rules-add-what = Seulement pour ces informations : contact/me/phone, transaction, ou "contact/*" pour vos contacts
-help-rules-remove = Met fin à une règle
+help-rules-remove = Supprime une règle
 help-rules-remove-rule = L’identifiant de la règle
 help-rules-keep = Approuve un prêt fait par une règle, pour ne plus le voir en tête
 help-rules-keep-grant = L’identifiant du prêt

@@ -1,66 +1,66 @@
 ## Errors.
 
-node-offers-only-companies = Only a company answers wishes and makes offers. This Allod belongs to a person.
+node-offers-only-companies = Only companies can reply to quote requests and make offers. This Allod belongs to an individual.
     .try = allod intent list
-node-offers-wish-over = The wish { $id } is not open. It has ended, or none of your markets lists it.
+node-offers-wish-over = Quote request { $id } isn’t open. Either it has ended or none of your markets list it.
     .try = allod intents
-node-offers-other-category = This offer is in the category { $offer }, and the wish is in { $wish }.
-    .try = take "category" out of the offer’s file, or answer another wish
+node-offers-other-category = This offer is in the category { $offer }, but the quote request is in { $wish }.
+    .try = remove "category" from the offer file, or reply to another quote request
 
 ## Words for the terminal and the page.
 
-offers-price-once = { $amount } once
+offers-price-once = { $amount } one-off
 offers-price-monthly = { $amount } a month
-offers-price-kwh = { $amount } a kWh
+offers-price-kwh = { $amount } per kWh
 offers-price-hours = { $amount } from { $from } to { $to }
 offers-price-meter = { $amount } off-peak
-offers-price-days = { $amount } at times on some days
+offers-price-days = { $amount } at certain times on some days
 offers-price-free = free of charge
 offers-plain-name = Our offer
 offers-state-sent = sent
-offers-state-queued = waiting to go out
+offers-state-queued = waiting to be sent
 offers-state-unsent = not delivered
 offers-state-expired = expired
 offers-state-withdrawn = withdrawn
 offers-state-replaced = replaced
 offers-state-leaving = ended; some may not know yet
 offers-offer-sent = { $market } has it.
-offers-offer-queued = { $market } does not have it yet. Allod keeps trying.
-offers-offer-unsent = No market holds it. The wish has ended, or its markets refused this offer.
+offers-offer-queued = { $market } doesn’t have it yet. Allod will keep trying.
+offers-offer-unsent = No market has it. Either the quote request has ended or its markets refused this offer.
 offers-withdrawal-sent = { $market } no longer shows it.
-offers-withdrawal-queued = { $market } may still show it. Allod keeps trying to tell it.
-offers-withdrawal-unsent = The person may still see it, but a choice of it is refused.
+offers-withdrawal-queued = { $market } may still show it. Allod will keep trying to get through.
+offers-withdrawal-unsent = The person may still see it, but they’ll be turned down if they choose it.
 offers-customer-offer-sent = { $peer } has it.
-offers-customer-offer-queued = { $peer } may not have it yet. It goes out when you are next in contact.
+offers-customer-offer-queued = { $peer } may not have it yet. It will be sent next time you’re in contact.
 offers-customer-withdrawal-sent = { $peer } no longer sees it.
-offers-customer-withdrawal-queued = { $peer } may still see it until you are next in contact.
+offers-customer-withdrawal-queued = { $peer } may still see it until you’re next in contact.
 offers-followers = { $count ->
-    [0] No customer follows your offers in this category yet.
-    [one] One customer follows your offers in this category, and gets it when in contact with you.
-   *[other] { $count } customers follow your offers in this category, and get it when in contact with you.
+    [0] No customers follow your offers in this category yet.
+    [one] One customer follows your offers in this category and will get it when you’re in contact.
+   *[other] { $count } customers follow your offers in this category and will get it when you’re in contact.
  }
-offers-followers-later = Customers who have it are told when you are next in contact.
-offers-at-no-market = It is at no market. For that you need a proven web site, and a market at which you sell.
-offers-behind = The wishes of { $market } may be out of date. It did not answer, or Allod is still reading them.
-offers-cut = Your markets have more wishes than Allod keeps, so the oldest are missing. Sell in fewer areas or categories to see them all.
+offers-followers-later = Customers who have it will be told next time you’re in contact.
+offers-at-no-market = It isn’t listed at any market. For that, you need a verified website and a market where you sell.
+offers-behind = The quote requests from { $market } may be out of date. Either it didn’t respond or Allod is still reading them.
+offers-cut = Your markets have more quote requests than Allod can store, so the oldest are missing. Sell in fewer areas or categories to see them all.
 
 ## Output.
 
-offers-no-wishes = No open wish was found. Customers send theirs to you. For those of strangers: allod market add URL --sell CATEGORY --area FR
-offers-wishes-how = To answer one: allod offer make { $id } --price "620.00 EUR"
-offers-none = You have made no offer. To publish one: allod offer publish FILE
-offers-published = “{ $name }” is now an offer of yours ({ $id }): { $price }.
-offers-made = You answered with “{ $name }” ({ $id }): { $price }.
-offers-withdrawn = “{ $name }” ({ $id }, { $price }) has ended. Those who chose it stay your customers.
-offers-no-terms = It names no terms that you accept, so people who lend under their own terms can’t simply choose it. See: allod terms accept --help
-offers-terms-accepted = You accept these terms of the customer:
-offers-terms-open = You don’t accept these terms so far. To sign them if your offer is chosen, add --take-terms to allod offer make:
+offers-no-wishes = No open quote requests found. Customers send theirs directly to you. To see other people’s: allod market add URL --sell CATEGORY --area FR
+offers-wishes-how = To reply to one: allod offer make { $id } --price "620.00 EUR"
+offers-none = You haven’t made any offers. To publish one: allod offer publish FILE
+offers-published = “{ $name }” is now one of your offers ({ $id }): { $price }.
+offers-made = You replied with “{ $name }” ({ $id }): { $price }.
+offers-withdrawn = “{ $name }” ({ $id }, { $price }) has ended. Anyone who chose it is still your customer.
+offers-no-terms = It doesn’t list any terms you accept, so people who lend under their own terms can’t choose it as it stands. See: allod terms accept --help
+offers-terms-accepted = You accept this customer’s terms:
+offers-terms-open = You haven’t accepted these terms yet. To sign them if your offer is chosen, add --take-terms to allod offer make:
 offers-stranger = a stranger
-offers-everybody = everybody
-offers-column-wish = Wish
-offers-column-says = Says
+offers-everybody = everyone
+offers-column-wish = Quote request
+offers-column-says = Message
 offers-column-from = From
-offers-column-tells = Tells (not proven)
+offers-column-tells = Answers (not proven)
 offers-column-quotes = Your offers
 offers-column-offer = Offer
 offers-column-name = Name
@@ -70,22 +70,22 @@ offers-column-chosen = Chosen by
 
 ## Help.
 
-help-intents = For a company: lists the open wishes of its customers and at its markets
-help-intents-intent = Shows this one wish, with a customer’s terms: its id, or its first letters
+help-intents = For a company: lists open quote requests from its customers and markets
+help-intents-intent = Shows one quote request, with the customer’s terms: its id, or the start of it
 help-intents-category = Only this category, such as energy
-help-intents-area = Only wishes in this area, such as FR or FR-69
+help-intents-area = Only quote requests in this area, such as FR or FR-69
 help-intents-from = Only those from customers, or only those from markets
-help-intents-offline = Ask no market, and list what was read before
+help-intents-offline = Don’t contact any markets; list what was already downloaded
 help-offers = For a company: lists its offers, and who chose them
-help-offer-publish = For a company: publishes an offer to its followers and markets; the same name replaces it
-help-offer-publish-file = The offer, as JSON; see the guide’s page offer-file.md
+help-offer-publish = For a company: publishes an offer to its followers and markets; replaces any with the same name
+help-offer-publish-file = The offer, as JSON; see offer-file.md in the guide
 help-offer-withdraw = For a company: withdraws an offer
-help-offer-withdraw-offer = The id of the offer, or its first letters
-help-offer-make = For a company: answers a wish, three times at most
-help-offer-make-intent = The id of the wish in allod intents, or its first letters
-help-offer-make-price = One payment with taxes, such as "620.00 EUR"
+help-offer-withdraw-offer = The offer’s id, or the start of it
+help-offer-make = For a company: replies to a quote request, up to three times
+help-offer-make-intent = The quote request’s id in allod intents, or the start of it
+help-offer-make-price = A one-off price including tax, such as "620.00 EUR"
 help-offer-make-file = The whole offer, as JSON
 help-offer-make-name = What the offer is called
 help-offer-make-ask = What the person lends when choosing it, like contact/me/name; can be repeated
-help-offer-make-valid = How long it can be chosen: a duration or a date [default: 30d]
-help-offer-make-take-terms = Sign this customer’s terms if the offer is chosen, even if you don’t accept them from everybody
+help-offer-make-valid = How long it’s available: a duration or a date [default: 30d]
+help-offer-make-take-terms = Sign this customer’s terms if the offer is chosen, even if you don’t accept them from everyone

@@ -1,11 +1,11 @@
 ## Erreurs.
 
-node-offers-only-companies = Seule une entreprise répond aux souhaits et fait des offres. Cet Allod est celui d’une personne.
+node-offers-only-companies = Seule une entreprise répond aux demandes de devis et fait des offres. Cet Allod est celui d’un particulier.
     .try = allod intent list
-node-offers-wish-over = Le souhait { $id } n’est pas ouvert. Il a pris fin, ou aucun de vos marchés ne l’affiche.
+node-offers-wish-over = La demande de devis { $id } n’est pas ouverte. Elle a pris fin, ou aucun de vos marchés ne l’affiche.
     .try = allod intents
-node-offers-other-category = Cette offre est dans la catégorie { $offer }, et le souhait dans la catégorie { $wish }.
-    .try = retirez "category" du fichier de l’offre, ou répondez à un autre souhait
+node-offers-other-category = Cette offre est dans la catégorie { $offer }, et la demande de devis dans la catégorie { $wish }.
+    .try = retirez "category" du fichier de l’offre, ou répondez à une autre demande de devis
 
 ## Mots communs au terminal et à la page.
 
@@ -14,7 +14,7 @@ offers-price-monthly = { $amount } par mois
 offers-price-kwh = { $amount } le kWh
 offers-price-hours = { $amount } de { $from } à { $to }
 offers-price-meter = { $amount } en heures creuses
-offers-price-days = { $amount } à des moments de certains jours
+offers-price-days = { $amount } à certaines heures de certains jours
 offers-price-free = gratuit
 offers-plain-name = Notre offre
 offers-state-sent = envoyée
@@ -26,7 +26,7 @@ offers-state-replaced = remplacée
 offers-state-leaving = terminée ; certains l’ignorent peut-être encore
 offers-offer-sent = { $market } l’a reçue.
 offers-offer-queued = { $market } ne l’a pas encore. Allod continue d’essayer.
-offers-offer-unsent = Aucun marché ne la détient. Le souhait a pris fin, ou ses marchés ont refusé cette offre.
+offers-offer-unsent = Aucun marché ne la détient. La demande de devis a pris fin, ou ses marchés ont refusé cette offre.
 offers-withdrawal-sent = { $market } ne l’affiche plus.
 offers-withdrawal-queued = { $market } l’affiche peut-être encore. Allod continue d’essayer de le prévenir.
 offers-withdrawal-unsent = La personne la voit peut-être encore, mais son choix serait refusé.
@@ -40,27 +40,27 @@ offers-followers = { $count ->
    *[other] { $count } clients suivent vos offres de cette catégorie, et la reçoivent dès qu’ils sont en contact avec vous.
  }
 offers-followers-later = Les clients qui l’ont reçue seront prévenus à votre prochain contact.
-offers-at-no-market = Elle n’est sur aucun marché. Il vous faut pour cela un site web prouvé, et un marché où vous vendez.
-offers-behind = Les souhaits de { $market } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
-offers-cut = Vos marchés ont plus de souhaits qu’Allod n’en garde : les plus anciens manquent. Vendez dans moins de zones ou de catégories pour les voir tous.
+offers-at-no-market = Elle n’est sur aucun marché. Il vous faut pour cela un site web vérifié, et un marché où vous vendez.
+offers-behind = Les demandes de devis sur { $market } ne sont peut-être pas à jour. Ce marché n’a pas répondu, ou Allod est encore en train de les lire.
+offers-cut = Vos marchés ont plus de demandes de devis qu’Allod n’en garde : les plus anciennes manquent. Vendez dans moins de zones ou de catégories pour les voir toutes.
 
 ## Affichage.
 
-offers-no-wishes = Aucun souhait ouvert n’a été trouvé. Vos clients vous envoient les leurs. Pour ceux des inconnus : allod market add URL --sell CATÉGORIE --area FR
+offers-no-wishes = Aucune demande de devis ouverte n’a été trouvée. Vos clients vous envoient les leurs. Pour celles d’autres personnes : allod market add URL --sell CATÉGORIE --area FR
 offers-wishes-how = Pour répondre : allod offer make { $id } --price "620.00 EUR"
 offers-none = Vous n’avez fait aucune offre. Pour en publier une : allod offer publish FICHIER
 offers-published = « { $name } » fait maintenant partie de vos offres ({ $id }) : { $price }.
 offers-made = Vous avez répondu par « { $name } » ({ $id }) : { $price }.
 offers-withdrawn = « { $name } » ({ $id }, { $price }) a pris fin. Ceux qui l’ont choisie restent vos clients.
-offers-no-terms = Elle ne cite aucunes conditions que vous acceptez : qui prête à ses propres conditions ne pourra pas la choisir telle quelle. Voir : allod terms accept --help
+offers-no-terms = Elle ne cite pas de conditions que vous acceptez : qui prête à ses propres conditions ne pourra pas la choisir telle quelle. Voir : allod terms accept --help
 offers-terms-accepted = Vous acceptez ces conditions du client :
 offers-terms-open = Vous n’acceptez pas encore ces conditions. Pour les signer si votre offre est choisie, ajoutez --take-terms à allod offer make :
 offers-stranger = une personne inconnue
 offers-everybody = tout le monde
-offers-column-wish = Souhait
-offers-column-says = Sa phrase
+offers-column-wish = Demande de devis
+offers-column-says = Message
 offers-column-from = De
-offers-column-tells = Indique (sans preuve)
+offers-column-tells = Réponses (sans preuve)
 offers-column-quotes = Vos offres
 offers-column-offer = Offre
 offers-column-name = Nom
@@ -70,19 +70,19 @@ offers-column-chosen = Choisie par
 
 ## Aide.
 
-help-intents = Pour une entreprise : liste les souhaits ouverts de ses clients et de ses marchés
-help-intents-intent = Affiche ce seul souhait, avec les conditions du client : son identifiant, ou ses premières lettres
+help-intents = Pour une entreprise : liste les demandes de devis ouvertes de ses clients et de ses marchés
+help-intents-intent = Affiche cette seule demande de devis, avec les conditions du client : son identifiant, ou ses premières lettres
 help-intents-category = Seulement cette catégorie, par exemple energy
-help-intents-area = Seulement les souhaits de cette zone, par exemple FR ou FR-69
-help-intents-from = Seulement ceux des clients (customers), ou ceux des marchés (markets)
+help-intents-area = Seulement les demandes de devis de cette zone, par exemple FR ou FR-69
+help-intents-from = Seulement celles des clients (customers), ou celles des marchés (markets)
 help-intents-offline = N’interroge aucun marché, et liste ce qui a déjà été lu
 help-offers = Pour une entreprise : liste ses offres, et qui les a choisies
 help-offer-publish = Pour une entreprise : publie une offre pour ses abonnés et ses marchés ; le même nom la remplace
 help-offer-publish-file = L’offre, en JSON ; voir la page offer-file.md du guide
 help-offer-withdraw = Pour une entreprise : retire une offre
 help-offer-withdraw-offer = L’identifiant de l’offre, ou ses premières lettres
-help-offer-make = Pour une entreprise : répond à un souhait, trois fois au plus
-help-offer-make-intent = L’identifiant du souhait dans allod intents, ou ses premières lettres
+help-offer-make = Pour une entreprise : répond à une demande de devis, trois fois au plus
+help-offer-make-intent = L’identifiant de la demande de devis dans allod intents, ou ses premières lettres
 help-offer-make-price = Un paiement unique, taxes comprises, par exemple "620.00 EUR"
 help-offer-make-file = L’offre entière, en JSON
 help-offer-make-name = Le nom de l’offre

@@ -2,7 +2,7 @@
 
 offers-place = Offres
 offers-place-standing = Pour tous
-offers-place-wishes = Souhaits
+offers-place-wishes = Demandes de devis
 offers-place-all = Toutes vos offres
 offers-title = { $count ->
     [0] Vous n’avez pas encore d’offre pour tous
@@ -18,15 +18,15 @@ offers-reach-followers = { $count ->
     [10000] Au moins { $count } clients suivent vos offres.
    *[other] { $count } clients suivent vos offres.
  }
-offers-reach-markets = Vous vendez sur { $markets }, où tout le monde peut trouver vos offres et publier un souhait.
+offers-reach-markets = Vous vendez sur { $markets }, où tout le monde peut trouver vos offres et publier une demande de devis.
 offers-reach-needs = Ceux qui ne sont pas encore vos clients vous rencontrent sur un marché. Pour y vendre, il vous faut deux choses :
 offers-reach-domain = Prouver que votre site web est bien le vôtre
 offers-reach-market = Ajouter un marché dans les Réglages, avec ce que vous vendez et où
 offers-all-title = Tout ce que vous avez proposé
 offers-all-none = Vous n’avez rien proposé récemment
-offers-all-how = Vos offres pour tous et vos réponses aux souhaits, les plus récentes d’abord. Une offre terminée reste ici au moins une semaine, ou un an si elle a été choisie.
-offers-for-customer = Répond à un souhait de { $peer }.
-offers-for-stranger = Répond à un souhait publié sur un marché.
+offers-all-how = Vos offres pour tous et vos réponses aux demandes de devis, les plus récentes d’abord. Une offre terminée reste ici au moins une semaine, ou un an si elle a été choisie.
+offers-for-customer = Répond à une demande de devis envoyée par { $peer }.
+offers-for-stranger = Répond à une demande de devis publiée sur un marché.
 offers-chosen-count = { $count ->
     [one] Choisie par une personne
     [1000] Choisie par au moins { $count } personnes
@@ -35,7 +35,7 @@ offers-chosen-count = { $count ->
 offers-chosen-how = La fiche d’un client montre ce qu’il vous prête. Le contrat et le paiement se règlent entre vous, en dehors d’Allod.
 offers-who-may = Qui peut la choisir
 offers-no-criteria = Tout le monde
-offers-only-wisher = Seulement la personne qui a écrit ce souhait
+offers-only-wisher = Seulement la personne qui a fait cette demande de devis
 offers-criterion = { $label } : { $bounds }
 offers-bound-min = au moins { $value }
 offers-bound-max = au plus { $value }
@@ -70,7 +70,7 @@ offers-keep = La garder
 offers-which-category = Que proposez-vous ?
 offers-go-on = Continuer
 offers-not-stated = non précisé
-offers-form-rest = Cette offre vient d’un fichier. Elle a des tarifs, des critères ou des demandes que ce formulaire ne montre pas, et qui restent tels quels.
+offers-form-rest = Cette offre vient d’un fichier. Elle a des tarifs, des critères ou des demandes d’informations que ce formulaire ne montre pas, et qui restent tels quels.
 offers-form-name = Nom de l’offre
 offers-form-areas = Où
 offers-form-areas-how = Des pays comme FR, ou des zones comme FR-69 pour les codes postaux qui commencent par 69. Séparez-les par des virgules.
@@ -92,7 +92,7 @@ offers-form-facts = Engagement et détails
 offers-form-facts-how = Ils sont comparés côte à côte. Ce que vous laissez vide apparaît comme non précisé.
 offers-form-requires = Limiter qui peut la choisir
 offers-form-requires-how = Chacun lit ces critères, et son propre Allod les teste sur des chiffres arrondis. Rien n’est prouvé : vérifiez ce qui compte avant de signer un contrat.
-offers-form-adult = Seulement les plus de 18 ans
+offers-form-adult = Seulement les personnes de 18 ans ou plus
 offers-form-min = Au moins
 offers-form-max = Au plus
 offers-unit-age-band = Le début de la tranche : 0, 18, 26, 35, 50 ou 65 ans.
@@ -101,7 +101,7 @@ offers-unit-income-monthly = Par mois, dans la devise de votre prix.
 offers-unit-energy-yearly = En kWh par an.
 offers-unit-energy-night-share = En pourcentage, de 22 h à 6 h.
 offers-form-valid = Peut être choisie jusqu’au
-offers-form-terms = L’offre indique que vous prenez les conditions des clients que vous acceptez dans les Réglages.
+offers-form-terms = L’offre indique les conditions de clients que vous avez acceptées dans les Réglages.
 offers-wrong-name = Donnez un nom court à l’offre.
 offers-wrong-taken = Vous avez déjà une offre de ce nom. Modifiez-la, ou choisissez un autre nom.
 offers-wrong-areas = Dites où l’offre est proposée, par exemple FR ou FR-69. Ne citez chaque zone qu’une fois.
@@ -109,7 +109,7 @@ offers-wrong-price = Indiquez au moins un prix. Si c’est gratuit, écrivez 0.
 offers-wrong-price-currency = Écrivez la devise en trois lettres, par exemple EUR.
 offers-wrong-price-zone = Écrivez le fuseau ainsi : Europe/Paris.
 offers-wrong-hours = Écrivez les heures creuses ainsi : 22:00-06:00.
-offers-wrong-valid = Choisissez un dernier jour dans l’année qui vient.
+offers-wrong-valid = Choisissez une date de fin dans l’année qui vient.
 offers-wrong-requires = Un critère s’écrit en chiffres, et son « au moins » ne peut pas dépasser son « au plus ».
 offers-wrong-missing = Avec des heures creuses, il faut les deux prix du kWh.
 offers-wrong-number = Écrivez le montant en chiffres, sans signe, par exemple 15,50.
@@ -119,16 +119,16 @@ offers-wrong-other = Un élément de cette offre est trop long, ou illisible.
 ## Les souhaits.
 
 offers-wishes-title = { $count ->
-    [0] Aucun souhait n’est ouvert
-    [one] Un souhait est ouvert
-   *[other] { $count } souhaits sont ouverts
+    [0] Aucune demande de devis ouverte
+    [one] Une demande de devis ouverte
+   *[other] { $count } demandes de devis ouvertes
  }
 offers-wishes-found = { $count ->
-    [0] Aucun souhait ouvert ne correspond
-    [one] Un souhait ouvert correspond
-   *[other] { $count } souhaits ouverts correspondent
+    [0] Aucune demande de devis ouverte ne correspond
+    [one] Une demande de devis ouverte correspond
+   *[other] { $count } demandes de devis ouvertes correspondent
  }
-offers-wishes-whence = D’où viennent les souhaits
+offers-wishes-whence = D’où viennent les demandes de devis
 offers-wishes-whence-how = Un client peut vous demander une offre depuis son propre Allod.
 offers-filter-from = Origine
 offers-filter-category = Catégorie
@@ -137,33 +137,33 @@ offers-filter-any = Toutes
 offers-from-customers = Vos clients
 offers-from-markets = Les marchés
 offers-wish-title = { $category }, zone { $area }
-offers-wish-tells = Indique, sans preuve : { $answers }
+offers-wish-tells = Réponses (sans preuve) : { $answers }
 offers-wish-of-customer = { $who }, de votre clientèle
 offers-wish-of-stranger = Quelqu’un sur un marché, qui ne donne pas son nom
 offers-wish-answered = Vous avez répondu
-offers-wish-gone = Ce souhait n’est plus ouvert.
-offers-wish-full = Vous avez fait trois offres pour ce souhait : c’est le maximum.
+offers-wish-gone = Cette demande de devis n’est plus ouverte.
+offers-wish-full = Vous avez fait trois offres pour cette demande de devis : c’est le maximum.
 offers-wish-unproven = Ces réponses ont été calculées par l’Allod de la personne. Elles sont arrondies, et personne ne les a prouvées.
 offers-wish-terms = Les conditions du client
 offers-wish-terms-accepted = Vous acceptez ces conditions.
-offers-wish-terms-open = Vous n’acceptez pas encore ces conditions. Le client voit si votre offre les prend.
+offers-wish-terms-open = Vous n’acceptez pas encore ces conditions. Le client voit si votre offre les accepte.
 offers-take-terms = Signer les conditions de ce client si l’offre est choisie
 offers-reuse-title = Répondre par une de vos offres
 offers-reuse = Envoyer cette offre
 offers-answer-title = Répondre par un prix
 offers-answer = Envoyer l’offre
 offers-answer-how = Seul ce client la reçoit.
-offers-answer-market-how = Seule cette personne peut la lire. Allod la dépose sur les marchés que cite le souhait, qui voient votre site web et votre adresse internet. Si elle est choisie, Allod vous relie de lui-même.
+offers-answer-market-how = Seule cette personne peut la lire. Allod la dépose sur les marchés indiqués dans la demande de devis, qui voient votre site web et votre adresse IP. Si l’offre est choisie, Allod vous relie automatiquement.
 
 ## Aujourd’hui.
 
 offers-today-wishes = { $count ->
-    [one] Un souhait d’un client attend une offre
-   *[other] { $count } souhaits de clients attendent une offre
+    [one] Une demande de devis d’un client attend une offre
+   *[other] { $count } demandes de devis de clients attendent une offre
  }
 offers-today-how = Répondez par un prix, ou par une de vos offres.
 offers-today-markets = { $count ->
-    [one] Un souhait est ouvert sur vos marchés
-   *[other] { $count } souhaits sont ouverts sur vos marchés
+    [one] Une demande de devis est ouverte sur vos marchés
+   *[other] { $count } demandes de devis sont ouvertes sur vos marchés
  }
 offers-today-chosen = { $who } a choisi { $offer }.

@@ -55,7 +55,7 @@ node-database-broke-off = La base a cessé de répondre ou a refusé une modific
 node-shard-of-another = La partition { $shard } de cette base appartient à un autre dossier, qui se présente comme « { $name } ». Rien n’a changé.
     .try = vérifiez l’URL, car chaque entreprise a besoin de sa propre base ; pour servir celle-ci, dans un nouveau dossier : allod store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
 node-shard-lost = La base n’a pas de partition { $shard }. Si elle est revenue à une date antérieure à son ajout, elle n’en connaît aucun client.
-    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se reconnecter, et un nouveau dossier remplace celui-ci : allod store join --url-file FICHIER --secret-file FICHIER --shard new
+    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se relier de nouveau, et un nouveau dossier remplace celui-ci : allod store join --url-file FICHIER --secret-file FICHIER --shard new
 node-shard-served = Un Allod sert la partition { $shard } en ce moment. Rien n’a changé.
     .try = seulement si la base a été ramenée à un état antérieur : arrêtez tous les Allod de cette partition, puis recommencez
 node-shard-not-behind = Rien n’indique que la partition { $shard } soit revenue en arrière, mais un dossier neuf ne peut pas le savoir. Rien n’a changé.
@@ -83,15 +83,15 @@ store-moved = Le stockage est maintenant dans PostgreSQL, comme partition 0, ave
    *[other] lignes chiffrées
  }. Ce dossier ne contient plus que des réglages.
 store-moved-passphrase = Le secret remplace votre phrase de passe, qu’Allod ne demande plus.
-store-moved-secret = Gardez une copie de { $secret }, à l’écart des sauvegardes de la base. Qui détient les deux peut tout lire. Sans le secret, même vos 24 mots n’ouvrent pas la base.
+store-moved-secret = Gardez une copie du fichier { $secret }, à l’écart des sauvegardes de la base. Qui détient les deux peut tout lire. Sans le secret, même vos 24 mots n’ouvrent pas la base.
 store-moved-next = Ensuite : allod run --standby
-store-joined = { $home } est un dossier pour la partition { $shard } de { $name }. Il ne contient que des réglages.
+store-joined = { $home } est un dossier pour la partition { $shard } de l’entreprise { $name }. Il ne contient que des réglages.
 store-joined-standby = Donnez à tous les dossiers de cette partition le même « announce » dans config.toml, avec les adresses de chacun, et réglez la section [gateway] de celui-ci. Ensuite : allod run --standby
 store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run --standby
 store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Continuer suspend 72 heures tout ce que prêtent ses clients. La base a-t-elle été ramenée à un état antérieur ?
 store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
 store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. L’Allod de chacun attend 72 heures à compter de son prochain contact avec vous, sauf si le client met fin à la pause. Ce qu’ils ont repris reste repris.
-store-restored-lost = Les clients que la base ne connaît plus doivent se reconnecter. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod resume CLIENT
+store-restored-lost = Les clients que la base ne connaît plus doivent se relier de nouveau. Les invitations ouvertes ont pris fin, et ce que vous prêtez ou donnez est suspendu jusqu’à : allod resume CLIENT
 store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod keys
 store-restored-others = D’autres partitions sont revenues en arrière avec la même base : { $shards }. Avant de les démarrer, relancez cette commande dans un dossier de chacune.
 store-restored-next = Ensuite : allod run --standby

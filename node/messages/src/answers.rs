@@ -99,7 +99,7 @@ mod tests {
     #[test]
     fn values_read_as_words_and_a_strangers_value_as_it_is() {
         for (answer, value, expected) in [
-            (ComputedAnswer::Over18, json!(true), "Over 18"),
+            (ComputedAnswer::Over18, json!(true), "18 or over"),
             (ComputedAnswer::AgeBand, json!(35), "35 to 49 years"),
             (ComputedAnswer::AgeBand, json!(65), "65 years or older"),
             (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),

@@ -11,28 +11,41 @@ use std::{
 
 use allod_cli::terminal::{
     error::{AtPath, CliError, Done},
-    screen::{lang, print_bytes},
+    screen::{has_colour, lang, print_bytes},
 };
 use allod_messages::{Lang, Messages};
 use clap::{
     Arg, ArgAction, Args, Command, CommandFactory,
-    builder::{NonEmptyStringValueParser, ValueParser},
+    builder::{NonEmptyStringValueParser, StyledStr, Styles, ValueParser},
 };
 
 use super::Arguments;
 
-/// The headings of `allod --help`, each with the commands that stand under it.
-const HEADINGS: [(&str, &str); 10] = [
+/// The id of a heading, and the commands that stand under it.
+type Group = (&'static str, &'static str);
+
+/// The commands that `allod --help` lists.
+const COMMON: Group = (
+    "help-group-common",
+    "open demo status doctor me import search insights companies rights accept asks answer revoke backup",
+);
+
+/// The headings of `allod help all`.
+const HEADINGS: [Group; 11] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights payments documents answers"),
-    ("help-group-files", "import imports collect mail customer-list export"),
-    ("help-group-connect", "invite accept invitations code peers customers sync forget domain market markets"),
+    ("help-group-files", "import imports collect mail export"),
+    ("help-group-connect", "invite accept invitations peers sync forget domain market markets"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
-    ("help-group-watch", "access used downloads log watch breaches breach"),
+    ("help-group-watch", "access used log watch breaches"),
     ("help-group-rights", "companies rights terms agreements receipt"),
-    ("help-group-trade", "intent offer intents offers"),
-    ("help-group-safe", "backup backups restore review resume passphrase"),
-    ("help-group-tools", "keys systems mirror store agent mcp completions man"),
+    ("help-group-trade", "intent offer"),
+    ("help-group-safe", "backup backups restore resume passphrase"),
+    ("help-group-tools", "agent mcp completions man"),
+    (
+        "help-group-company",
+        "code customers customer-list downloads breach intents offers review keys systems mirror store",
+    ),
 ];
 
 /// The whole command without any text. It is enough to parse a correct line, and needs no catalogue.
@@ -63,7 +76,7 @@ fn with_rules(command: Command) -> Command {
 #[must_use]
 pub fn command(lang: Lang) -> Command {
     let (command, messages) = (grammar(), Messages::of(lang));
-    let template = overview(&command, messages);
+    let template = overview(&[COMMON], messages);
     let with_texts = |verb: Command| {
         let name = verb.get_name().to_owned();
         let verb = texts(verb, &name, messages).subcommand_help_heading(messages.text("help-heading-commands"));
@@ -74,7 +87,9 @@ pub fn command(lang: Lang) -> Command {
     };
     texts(command, "allod", messages)
         .help_template(template)
-        .after_help(format!("{}\n\n{}", messages.text("help-first-steps"), messages.text("help-exit-codes")))
+        .after_help(
+            ["help-other-commands", "help-first-steps", "help-exit-codes"].map(|id| messages.text(id)).join("\n\n"),
+        )
         .subcommand_value_name(messages.text("help-value-command"))
         .subcommand_help_heading(messages.text("help-heading-commands"))
         .mut_subcommands(with_texts)
@@ -88,19 +103,31 @@ pub fn long(lang: Lang) -> Command {
     })
 }
 
-/// The template of `allod --help`. Clap lists all commands under one heading, so each group is rendered by itself.
-fn overview(command: &Command, messages: &Messages) -> String {
-    let style = command.get_styles().get_header();
+/// Runs `help all`, which lists every command.
+pub(super) fn all() -> Done {
+    let messages = Messages::of(lang());
+    print_help(&command(lang()).help_template(overview(&HEADINGS, messages)).after_help(None).render_help())
+}
+
+/// Prints a help text, with its styles if the terminal takes them.
+pub(super) fn print_help(help: &StyledStr) -> Done {
+    let text = if has_colour() { help.ansi().to_string() } else { help.to_string() };
+    print_bytes(text.as_bytes())
+}
+
+/// The template of a list of commands. Clap lists all commands under one heading, so each group is rendered by itself.
+fn overview(groups: &[Group], messages: &Messages) -> String {
+    let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
-    let width = command.get_subcommands().map(|verb| verb.get_name().len()).max().unwrap_or_default();
+    let width = groups.iter().flat_map(|(_, verbs)| verbs.split(' ')).map(str::len).max().unwrap_or_default();
     let row = |verb: &str| Command::new(format!("{verb:width$}")).about(messages.text(format!("help-{verb}")));
-    let groups = HEADINGS.map(|(id, verbs)| {
+    let groups = String::from_iter(groups.iter().map(|(id, verbs)| {
         let group = Command::new("allod").disable_help_subcommand(true).subcommands(verbs.split(' ').map(row));
         let rows = group.help_template("{subcommands}").render_help();
         format!("{}\n{}\n", heading(id), rows.ansi())
-    });
+    }));
     let (usage, options) = (messages.text("help-heading-usage"), heading("help-heading-options"));
-    format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{}{options}\n{{options}}{{after-help}}", groups.concat())
+    format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}")
 }
 
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
@@ -246,7 +273,8 @@ mod tests {
         all.sort_unstable();
         assert_eq!(listed, all, "HEADINGS must name each command once");
         for lang in Lang::ALL {
-            let (messages, help) = (Messages::of(lang), command(lang).render_help().to_string());
+            let messages = Messages::of(lang);
+            let help = command(lang).help_template(overview(&HEADINGS, messages)).render_help().to_string();
             for (id, verbs) in HEADINGS {
                 assert!(messages.has(id), "{lang:?} lacks {id}");
                 let heading = format!("{}:", messages.text(id));
@@ -255,6 +283,16 @@ mod tests {
                 let shown: Vec<&str> = rows.filter_map(|line| line.split_whitespace().next()).collect();
                 assert_eq!(shown.join(" "), verbs, "{help}");
             }
+        }
+    }
+
+    #[test]
+    fn the_short_list_has_only_commands_that_exist_and_says_where_the_others_are() {
+        let all = grammar();
+        assert!(COMMON.1.split(' ').all(|verb| all.find_subcommand(verb).is_some()));
+        for lang in Lang::ALL {
+            let help = command(lang).render_help().to_string();
+            assert!(help.contains("allod help all") && !help.contains("mirror"), "{help}");
         }
     }
 
@@ -279,7 +317,7 @@ mod tests {
         }
         for verb in all.get_subcommands().filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name())) {
             let after = verb.get_after_long_help().unwrap().to_string();
-            assert!(after.contains("{\"") && after.contains("JSON does not"), "{verb}");
+            assert!(after.contains("{\"") && after.contains("JSON doesn't"), "{verb}");
         }
     }
 

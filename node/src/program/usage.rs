@@ -4,13 +4,15 @@ use std::ffi::OsString;
 
 use allod_cli::terminal::{
     error::{CliError, Done},
-    screen::{has_colour, is_json, note, print_bytes},
+    screen::{is_json, note},
 };
 use allod_messages::{Facts, Lang, Message};
 use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
 };
+
+use super::help::print_help;
 
 /// The arguments before `--`, which may be options.
 fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
@@ -22,13 +24,24 @@ pub fn names_json(typed: &[OsString]) -> bool {
     options(typed).any(|word| word == "--json")
 }
 
-/// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
-pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
+/// The position of the command's name, after the global options that stand before it.
+fn verb_position(typed: &[OsString]) -> usize {
     let takes_value = |word: &OsString| word == "--home" || word == "--lang";
     let mut verb = 1;
     while let Some(word) = typed.get(verb).filter(|word| word.to_string_lossy().starts_with('-')) {
         verb += if takes_value(word) { 2 } else { 1 };
     }
+    verb
+}
+
+/// Whether the line is `help all`, after [`with_help_as_option`] has rewritten it.
+pub fn asks_for_all_commands(typed: &[OsString]) -> bool {
+    typed.get(verb_position(typed)).is_some_and(|word| word == "all") && options(typed).any(|word| word == "--help")
+}
+
+/// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
+pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
+    let verb = verb_position(&typed);
     let option = match typed.get(verb).and_then(|word| word.to_str()) {
         Some("help") => "--help",
         Some("version") => "--version",
@@ -52,11 +65,7 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
 /// Prints help, or converts clap's error into a [`CliError`].
 pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command) -> Done {
     match error.kind() {
-        ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => {
-            let text = error.render();
-            let text = if has_colour() { text.ansi().to_string() } else { text.to_string() };
-            print_bytes(text.as_bytes())
-        }
+        ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => print_help(&error.render()),
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if !is_json() => {
             note(error.render().to_string().trim_end());
             Err(CliError::usage("cli-no-verb"))

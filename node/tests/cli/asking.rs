@@ -370,7 +370,7 @@ fn words_that_nobody_said_are_the_same_are_different() {
     let talk = talk(&[accepted, ended], "accept ALLOD:ABC", &[(YES_NO, "")]);
     assert_eq!((talk.status, talk.asked(order)), (5, Some(r#"{"same":false}"#)), "{}", talk.screen);
     assert!(talk.screen.contains("1 abaca  2 abbey"), "{}", talk.screen);
-    assert!(talk.screen.contains("you said that the words differ"), "{}", talk.screen);
+    assert!(talk.screen.contains("you said the words don't match"), "{}", talk.screen);
     // A peer that is not paired yet cannot be looked up.
     assert!(talk.screen.contains("calls itself acme; nobody has checked this"), "{}", talk.screen);
 }
@@ -387,7 +387,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
     let waited = answer(("GET", "/v1/pairings/v-1?seen=open"), over);
     let talked = talk(&[status.clone(), opened, invited, waited], "invite", &[("1 or 2? ", ""), ("1 or 2? ", "1")]);
     assert!(talked.asked(("POST", "/v1/reachable")).is_some(), "{}", talked.screen);
-    let question = talked.screen.find("Nobody outside this computer can use this code.").unwrap();
+    let question = talked.screen.find("This code only works on this computer.").unwrap();
     assert!(talked.screen.find("ALLOD:MINE").unwrap() > question, "{}", talked.screen);
     let accepted = answer(("POST", "/v1/accept"), over);
     let talked = talk(&[status, accepted], "invite", &[("1 or 2? ", "2"), ("ALLOD:): ", "ALLOD:THEIRS")]);
@@ -427,8 +427,11 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
     };
     let used = answer(("GET", "/v1/used?limit=500"), r#"{"items": []}"#);
     for (items, line) in [
-        (ask("open"), "Corner Shop asks for 3 things: allod asks\r\n"),
-        (format!("{}, {}", ask("open"), ask("open")), "2 requests wait for your answer: allod asks\r\n"),
+        (ask("open"), "Corner Shop asks for 3 details: allod asks\r\n"),
+        (
+            format!("{}, {}", ask("open"), ask("open")),
+            "2 requests for details are waiting for your response: allod asks\r\n",
+        ),
         (ask("declined"), "No use has been reported.\r\n"),
     ] {
         let talk = talk(&[used.clone(), answer(asks, &format!(r#"{{"items": [{items}]}}"#))], "used", &[]);
@@ -448,7 +451,7 @@ fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_type
     let line = format!("--home {} init --name Ana --passphrase-file {}", home.display(), file.display());
     let init = || fake.run(&mut fake.command(&words(&line), "C.UTF-8"), b"");
     let said = String::from_utf8(init().stderr).unwrap();
-    assert!(said.contains("Others on this computer can read") && said.contains("easy to guess"), "{said}");
+    assert!(said.contains("Other users of this computer can read") && said.contains("easy to guess"), "{said}");
     assert!(!home.exists());
     fs::write(&file, "five quiet herons\n").unwrap();
     assert!(init().status.success());

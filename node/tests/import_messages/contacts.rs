@@ -188,7 +188,7 @@ fn a_second_list_is_named() {
     assert_eq!(paths(&imported), ["login/library"]);
     assert_eq!(
         skips(&imported),
-        [r#"the list "folders": holds 1 thing of another sort than "items", whose items were read"#]
+        [r#"the list "folders": this has 1 item of a different type from "items", whose items were read"#]
     );
 }
 

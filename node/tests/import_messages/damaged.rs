@@ -51,9 +51,9 @@ fn bad_rows_are_named_by_their_line_and_the_others_come_in() {
     assert_eq!(
         skips(&imported),
         [
-            "line 1: is above the line that names the columns",
-            "line 5: has 2 cells where the header has 3; the missing ones were taken as empty",
-            "line 7: has 4 cells where the header has 3"
+            "line 1: this is above the column names",
+            "line 5: this has 2 cells but the header has 3; the missing ones were treated as empty",
+            "line 7: this has 4 cells but the header has 3"
         ]
     );
     assert_eq!(imported.records.len(), 3);
@@ -62,7 +62,7 @@ fn bad_rows_are_named_by_their_line_and_the_others_come_in() {
 #[test]
 fn a_quotation_mark_that_never_closes_costs_one_row() {
     let imported = table("date,amount,note\n2026-01-01,1.5,\"a\n2026-01-02,2.5,b\n2026-01-03,3.5,\"c\nd\"\n");
-    assert_eq!(skips(&imported), ["line 2: a quotation mark that opens here never closes"]);
+    assert_eq!(skips(&imported), ["line 2: a quotation mark opens here and is never closed"]);
     let notes: Vec<_> = imported.records.iter().map(|record| value(record, "note").to_string()).collect();
     assert_eq!(notes, ["b", "c\nd"]);
 }
@@ -72,8 +72,8 @@ fn many_such_marks_swallow_rows_but_never_in_silence() {
     let good = "2026-01-02,2.5,b\n".repeat(60);
     let imported = table(&format!("date,amount,note\n{good}{}{good}", "2026-01-01,1.5,\"a\n".repeat(30)));
     let skipped = skips(&imported);
-    assert_eq!(skipped[19], "line 81: a quotation mark that opens here never closes");
-    assert_eq!(skipped[20], "line 82: a quotation mark that opens here never closes; skipped up to line 83");
+    assert_eq!(skipped[19], "line 81: a quotation mark opens here and is never closed");
+    assert_eq!(skipped[20], "line 82: a quotation mark opens here and is never closed; skipped up to line 83");
     assert_eq!((skipped.len(), imported.records.len()), (25, 120));
 }
 
@@ -102,7 +102,7 @@ fn a_table_of_contacts_is_named_like_their_cards() {
     let imported = import::read(text, Hints::of("google.csv", None, Some(&kind("contact")))).unwrap();
     assert_eq!(paths(&imported), ["contact/ana-silva", "contact/ana-silva-2"]);
     holds(&imported.records[0], &[("email", Text, "a@x.y"), ("shoe_size", Text, "38")]);
-    assert_eq!(skips(&imported), ["line 4: is the same as a row above"]);
+    assert_eq!(skips(&imported), ["line 4: this is the same as an earlier row"]);
 }
 
 #[test]
@@ -118,9 +118,9 @@ fn cards_that_are_broken_are_named_by_their_line() {
     assert_eq!(
         skips(&imported),
         [
-            "line 3: has no colon, so it is not a property",
-            "line 5: the card that begins here is cut off: it has no END:VCARD",
-            "line 10: the card that begins here is cut off: it has no END:VCARD"
+            "line 3: this has no colon, so it isn’t a property",
+            "line 5: the card that starts here is cut off: it has no END:VCARD",
+            "line 10: the card that starts here is cut off: it has no END:VCARD"
         ]
     );
 }
@@ -145,7 +145,7 @@ fn a_photo_is_kept_unless_it_is_too_large() {
     let (small, large) = (card(200_000), card(300_000));
     holds(&small.records[0], &[("photo", Bytes, "(200000 bytes)"), ("photo.media_type", Text, "image/jpeg")]);
     assert!(lacks(&large.records[0], "photo") && lacks(&large.records[0], "photo.media_type"));
-    assert_eq!(skips(&large), ["line 4: \"PHOTO\" is larger than a value can be (256 KiB, 1,024 items)"]);
+    assert_eq!(skips(&large), ["line 4: \"PHOTO\" is over the limit for a value (256 KiB, 1,024 items)"]);
 }
 
 #[test]
@@ -275,23 +275,23 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
         Lang::ALL.map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
-    assert_eq!(english.0, "This is plain text, which Allod cannot read.");
+    assert_eq!(english.0, "This is plain text, which Allod can't read.");
     assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
     assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
     assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
     let [english, _] = two_lines(b"<CrossIndustryInvoice><ExchangedDocument>", "bill.xml");
-    assert_eq!(english.0, "No record was found in a file without one whole invoice and its total.");
+    assert_eq!(english.0, "No records were found in a file with no complete invoice and total.");
 
     let [english, french] = two_lines(b"date;amount;note\nTotal;1,50;\n", "x.csv");
-    let skipped = "line 2: is a total";
-    assert_eq!(english.0, format!("No record of this file can be brought in; {skipped}."));
+    let skipped = "line 2: this is a total";
+    assert_eq!(english.0, format!("No records can be imported from this file; {skipped}."));
     assert_eq!(
         french.0,
-        "Aucune fiche de ce fichier ne peut être ajoutée\u{202f}; \
+        "Aucune fiche de ce fichier ne peut être importée\u{202f}; \
          ligne 2\u{a0}: est un total."
     );
     let [english, french] = two_lines(b"[]", "x.json");
-    assert_eq!(english.0, "No record was found in JSON without an object that holds a value.");
+    assert_eq!(english.0, "No records were found in JSON with no object that contains a value.");
     assert_eq!(french.0, "Aucune fiche n’a été trouvée dans du JSON sans un seul objet qui contienne une valeur.");
 }
 
@@ -317,14 +317,14 @@ fn what_would_fill_the_memory_is_refused() {
     assert_eq!(
         skips(&imported),
         [
-            "line 1: the card that begins here has more than 4,096 properties",
-            "line 5006: the property has 2,097,163 bytes; the limit is 1,048,576"
+            "line 1: the card that starts here has more than 4,096 properties",
+            "line 5006: the property is 2,097,163 bytes; the limit is 1,048,576"
         ]
     );
     let short = read(&format!("a,b\n{}{}", "1,2\n".repeat(60), "1234567\n".repeat(10_003)), "x.csv").unwrap();
     assert_eq!(short.skipped.len(), 10_001);
     assert_eq!(short.skipped[10_000].reason, Reason::More { count: 3 });
-    assert_eq!(skips(&short)[10_000], "further on: 3 more were left out for reasons like these");
+    assert_eq!(skips(&short)[10_000], "further on: 3 more were left out for similar reasons");
 }
 
 #[test]
@@ -338,11 +338,11 @@ fn a_damaged_export_gives_what_can_be_read() {
     assert_eq!(
         skips(&imported),
         [
-            "record 1, age: \"number\" is not a type",
-            "record 1, Bad: \"Bad\" is not a name: a to z, then a to z, 0 to 9, _ . -, 64 at most",
+            "record 1, age: \"number\" isn't a type",
+            "record 1, Bad: \"Bad\" can't be a name: start with a to z, then use a to z, 0 to 9, _ . -, up to 64 characters",
             "record 1, id: the name \"id\" is reserved",
-            "record 2: has no \"record\" of the form kind/id, or no \"fields\"",
-            "record 3: has no \"record\" of the form kind/id, or no \"fields\""
+            "record 2: this has no \"record\" in the form kind/id, or no \"fields\"",
+            "record 3: this has no \"record\" in the form kind/id, or no \"fields\""
         ]
     );
     assert_eq!(said(&imported, Lang::French)[0], "fiche 1, age: «\u{a0}number\u{a0}» n’est pas un type");
@@ -355,7 +355,7 @@ fn of_an_export_only_the_kind_that_is_asked_for_comes_in() {
         {"record":"transaction/7","fields":{"amount":{"type":"text","value":"42"}}}]}"#;
     let imported = import::read(text, Hints::of("x.json", None, Some(&kind("contact")))).unwrap();
     assert_eq!(paths(&imported), ["contact/me"]);
-    assert_eq!(skips(&imported), ["record 2: is of the kind transaction, and only contact was asked for"]);
+    assert_eq!(skips(&imported), ["record 2: its kind is transaction, but you only asked for contact"]);
 }
 
 #[test]

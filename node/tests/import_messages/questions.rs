@@ -105,7 +105,7 @@ fn a_column_of_directions_is_known_by_its_values() {
     assert_eq!(rows(cleared, "", "amount"), "-3.1|-2");
     let reversed = "Date;Description;Debit;Credit\n2026-03-14;Tea;3,10;\n2026-03-15;Bus;2,00;\n2026-03-16;Tea;-3,10;\n";
     assert_eq!(rows(reversed, "", "amount"), "-3.1|-2|3.1");
-    assert!(said(&read(reversed, "").unwrap())[0].starts_with("line 4: has the opposite sign"));
+    assert!(said(&read(reversed, "").unwrap())[0].starts_with("line 4: this has the opposite sign"));
 }
 
 #[test]

@@ -147,34 +147,42 @@ fn lines_that_are_no_rows_are_named_and_the_others_come_in() {
         (
             "date;description;amount\n2017-06-01;Tea;-2.50\ndate;description;amount\n2017-07-01;Tea;-2.60\n",
             2,
-            vec!["line 3: names the columns again"],
+            vec!["line 3: this repeats the column names"],
         ),
         (
             "Date,Description,Amount\n2016-03-01,App,-1.99\n2016-03-08,Book,-9.00\nTotals:,,-10.99\n",
             2,
-            vec!["line 4: is a total"],
+            vec!["line 4: this is a total"],
         ),
-        ("Datum;Verwendungszweck;Betrag\n01.03.2016;App;-1,99\nSumme März;;-1,99\n", 1, vec!["line 3: is a total"]),
+        (
+            "Datum;Verwendungszweck;Betrag\n01.03.2016;App;-1,99\nSumme März;;-1,99\n",
+            1,
+            vec!["line 3: this is a total"],
+        ),
         (
             "Date;Libellé;Montant\n01/03/2016;Solde précédent;100,00\n21/03/2016;Café;-1,99\n",
             1,
-            vec!["line 2: is a balance, not a payment"],
+            vec!["line 2: this is a balance, not a payment"],
         ),
         (
             "Fecha;Concepto;Importe\n21/03/2016;Café;-1,99\n;;\nExtracto generado el 1 de abril;;\n",
             1,
-            vec!["line 4: has no date, so it is not part of the table"],
+            vec!["line 4: this has no date, so it isn’t part of the table"],
         ),
-        ("Date,Description,Amount\n2016-03-01,App,-1.99\n2016-03-02,Card blocked,\n", 1, vec!["line 3: has no amount"]),
+        (
+            "Date,Description,Amount\n2016-03-01,App,-1.99\n2016-03-02,Card blocked,\n",
+            1,
+            vec!["line 3: this has no amount"],
+        ),
         (
             "Date,Description,Amount,State\n2016-03-01,App,-1.99,COMPLETED\n2016-03-02,Taxi,-9,DECLINED\n",
             1,
-            vec!["line 3: was declined or cancelled"],
+            vec!["line 3: this was declined or cancelled"],
         ),
         (
             "Date,Description,Amount\n2016-03-01,App,-1.99\n2016-03-02,Book, or two,-3\n",
             1,
-            vec!["line 3: has 4 cells where the header has 3"],
+            vec!["line 3: this has 4 cells but the header has 3"],
         ),
     ] {
         let imported = payments(table);
@@ -187,7 +195,7 @@ fn lines_that_are_no_rows_are_named_and_the_others_come_in() {
     let both =
         payments("date;description;amount\n2017-06-01;Tea;-2.50\n\nBuchungstag;Betrag;Text\n01.07.2017;-2,60;Tee\n");
     assert_eq!(both.records.len(), 1);
-    assert!(said(&both)[0].starts_with("line 4: another table begins here; skipped up to line 5"), "{:?}", said(&both));
+    assert!(said(&both)[0].starts_with("line 4: another table starts here; skipped up to line 5"), "{:?}", said(&both));
 }
 
 #[test]
@@ -198,7 +206,7 @@ fn a_header_stands_below_any_number_of_lines() {
     let imported = read(text, "transaction");
     assert_eq!(column(&imported, "date value_date amount currency"), ["2019-01-02 2019-01-03 -35 EUR"]);
     let lines: Vec<_> =
-        [1, 3, 4, 5].iter().map(|line| format!("line {line}: is above the line that names the columns")).collect();
+        [1, 3, 4, 5].iter().map(|line| format!("line {line}: this is above the column names")).collect();
     assert_eq!(said(&imported), lines);
     let french = payments("Compte : FR76 1234;;\nDevise : EUR;;\n\nDate;Libellé;Montant\n21/03/2016;Café;-1,99\n");
     assert_eq!(column(&french, "account currency"), ["FR76 1234 EUR"]);
@@ -209,7 +217,7 @@ fn units_below_a_header_are_no_reading() {
     let imported =
         read(b"Datum,Stromverbrauch,Einspeisung\n,kWh,kWh\n03.02.2021,8.2,0.4\n04.02.2021,7.9,0.6\n", "consumption");
     assert_eq!(column(&imported, "date amount"), ["2021-02-03 8.2", "2021-02-04 7.9"]);
-    assert_eq!(said(&imported), ["line 2: gives the units of the columns"]);
+    assert_eq!(said(&imported), ["line 2: this gives the units for the columns"]);
     let french = read("Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(), "consumption");
     assert_eq!(column(&french, "amount unit"), ["8.2 kWh", " "], "what is unknown is not nothing");
 }
@@ -224,7 +232,7 @@ fn missing_last_cells_are_empty_ones() {
     );
     let cut = payments("date;amount;note\n2026-01-01;-1,50;a\n2026-01-02;2\n");
     assert_eq!(column(&cut, "amount"), ["-1.5", "2"]);
-    assert_eq!(said(&cut), ["line 3: has 2 cells where the header has 3; the missing ones were taken as empty"]);
+    assert_eq!(said(&cut), ["line 3: this has 2 cells but the header has 3; the missing ones were treated as empty"]);
 }
 
 #[test]
@@ -240,14 +248,17 @@ fn a_broken_letter_is_named_and_spoils_no_other() {
         b"Datum;Empf\xc3\xa4nger;Betrag\n01.02.2024;B\xc3\xa4ckerei;-3,20\n02.02.2024;G\xc3\xa4rtnerei Gr\xc3;-4,20\n";
     let imported = read(text, "transaction");
     assert_eq!(column(&imported, "counterparty"), ["Bäckerei", "Gärtnerei Gr\u{fffd}"]);
-    assert_eq!(said(&imported), ["line 3: one letter is damaged; the rest of the line came in"]);
+    assert_eq!(said(&imported), ["line 3: one character is damaged; the rest of the line was imported"]);
 }
 
 #[test]
 fn a_gap_between_balances_is_said() {
     let rows = "03.05.2018;Tee;-2,00;98,00\n04.05.2018;Bus;-3,00;95,00\n07.05.2018;Brot;-1,00;84,00\n08.05.2018;Bus;-3,00;81,00\n";
     let imported = payments(&format!("Datum;Text;Betrag;Saldo\n{rows}"));
-    assert_eq!(said(&imported), ["line 4: the balance does not follow from the line before; a payment may be missing"]);
+    assert_eq!(
+        said(&imported),
+        ["line 4: the balance doesn’t follow on from the previous line; a payment may be missing"]
+    );
 }
 
 /// What a record says, under whichever id.
@@ -358,7 +369,7 @@ fn damaged_samples_are_named_by_line() {
     assert_eq!(fs::read_dir(folder).unwrap().count(), SAMPLES.len() + 4, "a sample without a test");
     let hives = read(&sample("broken-widths.tsv"), "measurement");
     let said = said(&hives);
-    for line in ["line 3: has 5 cells", "line 6: has 3 cells"] {
+    for line in ["line 3: this has 5 cells", "line 6: this has 3 cells"] {
         assert!(said.iter().any(|said| said.starts_with(line)), "{line}: {said:?}");
     }
     let remarks = read(&sample("remarks.csv"), "measurement");

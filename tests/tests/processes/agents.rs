@@ -238,13 +238,13 @@ fn the_page_connects_an_assistant_and_asks_for_the_passphrase_before_it_lends() 
 
     page.submit(&screen, &screen, &format!("lend={CITY}"));
     let again = page.submit(&screen, &form, &format!("lend={CITY}&pass=guess")).body;
-    assert!(again.contains("not your passphrase") && !again.contains(&format!("{PHONE}\" checked")), "{again}");
+    assert!(again.contains("isn’t your passphrase") && !again.contains(&format!("{PHONE}\" checked")), "{again}");
     assert!(page.submit(&screen, &form, &format!("lend={CITY}&span=longer&{pass}")).body.contains("more than an hour"));
     assert_eq!(max.read(CITY), "no_grant");
     page.submit(&screen, &form, &format!("lend={CITY}&{pass}"));
     assert_eq!([max.read(CITY), max.read(CITY), max.read(PHONE)], ["SecretCity", "SecretCity", "no_grant"]);
     let week = page.get("/assistants/Max").body;
-    assert!(week.contains("read 1 thing in 7 days") && week.contains("Read 2 times"), "{week}");
+    assert!(week.contains("read 1 detail in the last 7 days") && week.contains("Read 2 times"), "{week}");
     page.submit("/assistants/Max", "/assistants/Max/end", "");
     assert_eq!(ana.items("used Max --since 7d").len(), 2);
 }

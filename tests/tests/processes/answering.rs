@@ -122,7 +122,7 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     shop.does("grant alice order/7/item --purpose care --mode give --yes");
     let its = Tab::of(&shop);
     let (customer, stopping) = (its.get("/customers/alice"), its.get("/take-back?from=alice"));
-    assert!(customer.contains("lends you one thing") && !customer.contains("your city"));
-    assert!(stopping.contains("gave for good stays") && !stopping.contains("must drop"));
+    assert!(customer.contains("is lending you one detail") && !customer.contains("your city"));
+    assert!(stopping.contains("keeps what you gave it permanently") && !stopping.contains("must delete"));
     assert!(Tab::of(&alice).get("/companies/shop").contains("It calls itself"));
 }

@@ -46,10 +46,13 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     let peers = says(&ana, "peers");
     assert!(peers.contains("not reached") && !peers.contains("connected"), "{peers}");
     for said in [peers, says(&ana, "peers show shop"), says(&ana, "access shop")] {
-        assert!(said.contains("has not heard that it no longer gets your city") && said.contains("--moved"), "{said}");
+        assert!(
+            said.contains("hasn't been told that it no longer gets your city") && said.contains("--moved"),
+            "{said}"
+        );
     }
     let access = says(&ana, &format!("access {CITY}"));
-    assert!(access.contains("It can still read its copy") && !access.contains("Nobody gets"), "{access}");
+    assert!(access.contains("It can still read its copy") && !access.contains("No one gets"), "{access}");
 
     let (thief, text) = (world.vendor("thief"), invitation(&shop));
     assert_eq!(ana.refused(&format!("accept {text} --moved shop")).exit, 2, "it needs a yes");
@@ -75,8 +78,8 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
     ana.does("revoke shop --yes");
     let mut visitor = Http::entering(ana.does("open")["url"].as_str().unwrap());
     for (screen, said) in [
-        ("/", "has not heard that it no longer gets"),
-        ("/", "can still be read"),
+        ("/", "hasn’t been told that it no longer gets"),
+        ("/", "can still read its copy"),
         ("/companies/shop", "/connect?moved=shop"),
         ("/connect", "/connect?moved=shop"),
     ] {
@@ -92,7 +95,7 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
         assert_eq!(visitor.submit("/connect?moved=shop", "/connect", &form).status, status);
     }
     shop.awaits_refusal(CITY, "ana", "revoked");
-    until("Today no longer tells of it", 30, || !visitor.get("/").body.contains("has not heard"));
+    until("Today no longer tells of it", 30, || !visitor.get("/").body.contains("hasn’t been told"));
 }
 
 #[test]
@@ -108,11 +111,11 @@ fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
     clock.set("+0");
     ana.crash();
     let access = says(&ana, &format!("access {CITY}"));
-    assert!(access.contains("It can still read its copy") && !access.contains("Nobody gets"), "{access}");
+    assert!(access.contains("It can still read its copy") && !access.contains("No one gets"), "{access}");
     shop.start();
     shop.awaits_refusal(CITY, "ana", "expired");
     until("she reads why it ended", 30, || {
-        says(&ana, &format!("access {CITY}")).contains("clock of this computer ran ahead")
+        says(&ana, &format!("access {CITY}")).contains("computer's clock was ahead")
     });
 }
 
@@ -130,11 +133,11 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
     }
     ana.does("set contact/me/city=Nice");
     until("the newer one is told", 30, || says(&ana, "peers show shop").contains("a second computer"));
-    until("the older one is told", 30, || says(&copy, "peers show shop").contains("older copy"));
+    until("the older one is told", 30, || says(&copy, "peers show shop").contains("older than the version"));
     let access = says(&copy, "access contact/me/phone");
-    assert!(access.contains("may still read") && !access.contains("Nobody gets"), "{access}");
+    assert!(access.contains("may still be able to read") && !access.contains("No one gets"), "{access}");
     let today = Http::entering(copy.does("open")["url"].as_str().unwrap()).get("/").body;
-    assert!(today.contains("may still read") && !today.contains("Nothing needs you"), "{today}");
+    assert!(today.contains("may still be able to read") && !today.contains("Nothing needs your attention"), "{today}");
     // Taking back on the older one makes two histories, and the shop reads nothing any more.
     copy.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "forked");

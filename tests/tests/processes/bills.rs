@@ -57,7 +57,7 @@ fn id(node: &Node, reference: &str) -> String {
 /// The text of each item of Today that links to documents.
 fn today(node: &Node) -> Vec<String> {
     let mut page = enter(node);
-    let whole = eventually("all the news", 30, || Some(page.get("/").body).filter(|body| !body.contains("Look again")));
+    let whole = eventually("all the news", 30, || Some(page.get("/").body).filter(|body| !body.contains("Refresh")));
     let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
     let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
     items.filter(|item| item.contains("href=\"/documents") && item.contains("<h2")).map(text).collect()
@@ -102,8 +102,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
     assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
     let (table, news) = (ana.types("documents").good().said(), today(&ana).concat());
-    assert!(table.lines().any(|line| line.contains("€32.00") && line.contains("other bank account")), "{table}");
-    assert!(news.contains("€31.00You have paid OVHcloud, but never confirmed that ovhcloud.example belongs"), "{news}");
+    assert!(table.lines().any(|line| line.contains("€32.00") && line.contains("different bank account")), "{table}");
+    assert!(news.contains("€31.00You’ve paid OVHcloud, but never confirmed that ovhcloud.example belongs"), "{news}");
 
     assert_eq!(ana.refused(&format!("documents confirm {}", id(&ana, "A-3"))).exit, 2);
     ana.does(&format!("documents confirm {} --yes", id(&ana, "A-3")));
@@ -127,7 +127,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     server.put_many(ANA, "INBOX", &again);
     ana.does("mail sync");
     assert_eq!((ana.items("documents").len(), &find(&ana, "B-77")["amount"]), (7, &json!("46.20")));
-    assert!(today(&ana).concat().contains("One document waits for your yes"));
+    assert!(today(&ana).concat().contains("One document is waiting for your approval"));
     let lent = |count| until("the amounts arrive", 30, || shop.items("list --from ana").len() == count);
     assert_eq!(ana.items("list document").len(), 6);
     lent(5);
@@ -150,7 +150,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
     ana.does("mail sync");
 
     let shown = |reference| ana.types(&format!("documents show {}", id(&ana, reference))).good().said();
-    assert!(shown("U-1").contains("because its sender is not confirmed"));
+    assert!(shown("U-1").contains("because its sender isn’t confirmed"));
     assert!(shown("U-3").contains("Before you pay"), "an old date does not make a new mail old");
     ana.does(&format!("documents confirm {} --yes", id(&ana, "U-1")));
     ana.does(&format!("documents correct {} --due {}", id(&ana, "U-2"), day(-30)));
@@ -179,7 +179,7 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     let id = id(&ana, "W-1");
     ana.does(&format!("documents confirm {id} --yes"));
     let news = today(&ana).concat();
-    assert!(news.starts_with("Check a bill") && news.contains("It seems that it will be taken"), "{news}");
+    assert!(news.starts_with("Check a bill") && news.contains("It looks like it will be taken"), "{news}");
 
     let screen = format!("/documents/{}", &id[9..]);
     enter(&ana).submit(&screen, &format!("{screen}/correct"), "direct_debit=false");
@@ -221,20 +221,21 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
         arrives(came, "Ondelle", "ondelle.example", ondelle(&format!("F{written}"), "29.90", written, ACCOUNT));
     }
     let news = monday(0, &|ana| drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3")))));
-    let never = |sender| format!("Allod knows of no payment to {sender}, and you never confirmed it.");
+    let never =
+        |sender| format!("Allod has no record of a payment to {sender}, and you’ve never confirmed this sender.");
     assert_eq!(news, [format!("New bill from Ondelle€29.90{} Due on {}. ", never("ondelle.example"), named(11))]);
 
     let water = invoice("Belvoir", "W-1", "64.20", [on(3), on(18)], "");
     arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
     let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
-    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. I paid it", named(11)));
-    let debited = format!("It says that it will be taken by direct debit, due on {}.", named(18));
+    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. Mark as paid", named(11)));
+    let debited = format!("The bill says it will be taken by direct debit, due on {}.", named(18));
     assert_eq!(news[1..], [format!("New bill from Belvoir€64.20{} {debited} ", never("belvoir.example"))]);
 
     arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
     let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));
     let warning =
-        "Check a bill from ondelle.example€290.00The bank account is not the one that Allod knows for Ondelle.";
+        "Check a bill from ondelle.example€290.00The bank account is different from the one Allod has for Ondelle.";
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
 
     arrives(19, "Ondelle", "ondelle.example", ondelle("F19", "34.90", 19, ACCOUNT));

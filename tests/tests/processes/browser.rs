@@ -191,7 +191,7 @@ impl Visit {
         browser.fill("#phone", "06 39 98 12 34");
         browser.fill("#email", "ana@example.org");
         browser.follow(BUTTON);
-        browser.awaits("h1", self.says("What now", "Et maintenant"));
+        browser.awaits("h1", self.says("What’s next", "Et maintenant"));
         browser.look("first-now");
     }
 
@@ -243,7 +243,7 @@ impl Visit {
             "ask '{ANA}' contact/me/name contact/me/street contact/me/postcode contact/me/city contact/me/phone \
              --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason 'To bring you your lamp.'"
         ));
-        browser.awaits(".needs", self.says("5 things", "5 informations"));
+        browser.awaits(".needs", self.says("5 details", "5 informations"));
         browser.follow(".needs .button");
         browser.click("input[value$=phone]");
         browser.click("input[value$=email]");

@@ -13,7 +13,7 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let code = shop.does("code add --ask contact/me/city --optional contact/me/phone --purpose delivery --for 30d");
     let (id, text) = (code["id"].as_str().unwrap(), code["code"].as_str().unwrap());
     let said = shop.types(&format!("code --png {picture}")).good().said();
-    assert!(said.contains(text) && said.contains("only on this computer"), "{said}");
+    assert!(said.contains(text) && said.contains("only works on this computer"), "{said}");
     shop.kill();
     shop.start();
 

@@ -34,7 +34,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     until("it has seen itself serve", 60, || listed(&first, &before)["risk"] == "one-computer");
     let mut second = company.new_shard("second").started();
     until("each knows the other's addresses", 60, || listed(&second, &before)["risk"] == "one-shard");
-    assert!(second.types("code show q-").good().said().contains("only one of your shards"));
+    assert!(second.types("code show q-").good().said().contains("only leads to one of your shards"));
     let both = second.does(add);
     assert_eq!((&both["shards"], &both["risk"]), (&json!([0, 1]), &Value::Null));
     let front = first.does(&format!("{add} --front {}", second.listen[0]));

@@ -199,7 +199,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     let shop = world.vendor("shop");
     pair(&shop, &desktop.node);
     shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
-    assert_eq!(session.click(), "shop asks for 2 things about you | Nothing is lent until you say yes.");
+    assert_eq!(session.click(), "shop asks for 2 details about you | Nothing is lent until you say yes.");
     assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
     // This one gets none.
     shop.does("ask Ana contact/me/phone --purpose delivery");
@@ -246,7 +246,7 @@ fn the_weekly_notification_names_no_company_and_no_amount() {
     desktop.node.stop();
     desktop.environment.extend(super::insights::clock_at("2031-02-03"));
     restart(&desktop);
-    assert_eq!(session.click(), "One thing this week | A contract renews on 1 March.");
+    assert_eq!(session.click(), "One update this week | A contract renews on 1 March.");
     assert!(desktop.opened().contains("%2Finsights%2F"));
     assert!(fs::read_to_string(desktop.node.home.join("page.toml")).unwrap().contains("reminded = \"2031-02-03"));
 }
@@ -279,5 +279,5 @@ fn a_notification_tells_that_a_deadline_is_near() {
         desktop.environment.push((name.to_owned(), value.to_owned()));
     }
     restart(&desktop);
-    assert!(session.click().starts_with("shop must answer by"));
+    assert!(session.click().starts_with("shop must reply by"));
 }

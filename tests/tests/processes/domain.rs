@@ -108,7 +108,7 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     fake.does("domain prove shop.example");
     ana.does("set contact/me/city=Lyon");
     for (name, state, said) in
-        [("shop", "proven", "is shop.example, checked"), ("fake", "denied", "does not confirm it")]
+        [("shop", "proven", "is shop.example, checked"), ("fake", "denied", "doesn’t confirm this")]
     {
         until(state, 60, || ana.does(&format!("peers show {name}"))["domain"]["state"] == state);
         let shown = ana.types(&format!("grant {name} contact/me/city --purpose delivery --yes")).good().said();

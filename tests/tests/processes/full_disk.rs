@@ -84,7 +84,7 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
     let card = |number| format!("BEGIN:VCARD\nVERSION:4.0\nFN:P{number}\nNOTE:{}\nEND:VCARD\n", "x".repeat(50_000));
     fs::write(&file, (0..160).map(card).collect::<String>()).unwrap();
     let refused = alice.refused(&format!("import {}", file.display()));
-    assert!(refused.exit == 1 && refused.message.contains("only a part"), "{refused:?}");
+    assert!(refused.exit == 1 && refused.message.contains("may be incomplete"), "{refused:?}");
     let kept = alice.does("status")["records"].clone();
     alice.crash();
     assert_eq!(alice.does("status")["records"], kept);
@@ -114,7 +114,7 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
     let folder = format!("collect add {}", world.place().display());
     for line in ["set thing/new/a=1", &lend_again, "peers rename shop other", "invite --yes", &folder] {
-        assert_eq!(alice.refused(line).message, "The disk is full. This change was not saved.", "{line}");
+        assert_eq!(alice.refused(line).message, "The disk is full. This change wasn't saved.", "{line}");
     }
     assert_eq!(alice.does("status")["last_problem"]["id"], "status-disk-full");
     for round in 0..8 {
@@ -165,14 +165,14 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
     disk.fill();
     let failed = page.submit("/settings", "/remove", "path=thing/large").body;
-    assert!(failed.contains("may or may not") && !failed.contains("as it was"), "{failed}");
+    assert!(failed.contains("may not have been saved") && !failed.contains("Nothing has changed"), "{failed}");
     let (exit, said) = alice.ended();
-    assert!(exit == 1 && said.contains("Allod stopped, because the disk is full"), "{said}");
+    assert!(exit == 1 && said.contains("Allod stopped because the disk is full"), "{said}");
     disk.fill();
     assert_eq!(examined(&alice), "doctor-disk-used-up");
     if engine == Engine::Sled {
         // sled writes a snapshot at each start, while redb may find space inside its file.
-        assert_eq!(alice.refused("run").message, "Allod cannot start, because the disk is full.");
+        assert_eq!(alice.refused("run").message, "Allod can't start because the disk is full.");
     }
     disk.free();
     alice.start();

@@ -116,7 +116,7 @@ fn long_readings_with_long_meters_take_little_memory() {
     fs::write(&file, json!({ "allod": 1, "records": (0..100).map(record).collect::<Vec<_>>() }).to_string()).unwrap();
     ana.does(&format!("import {}", file.display()));
     assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
-    assert!(ana.types("insights energy").good().said().contains("54 records are in none of these figures"));
+    assert!(ana.types("insights energy").good().said().contains("54 records are left out of these figures"));
     let peak = allod_tests::process::memory::peak_bytes(ana.process());
     assert!(peak < 300_000 * 1024, "{peak}");
 }

@@ -71,7 +71,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     fs::write(&first, archive(&FIRST)).unwrap();
     fs::write(&plain, first_export()).unwrap();
     let said = ana.types(&format!("import {}", first.display())).good().to_string();
-    assert!(["other measures", "an ECG", "allod insights steps"].iter().all(|part| said.contains(part)), "{said}");
+    assert!(["other measurements", "an ECG", "allod insights steps"].iter().all(|part| said.contains(part)), "{said}");
     let again = ana.does(&format!("import {}", plain.display()));
     assert_eq!((&again["format"], &again["new"], &again["changed"]), (&"apple-health".into(), &0.into(), &0.into()));
     assert_eq!(figures(&ana, "steps --by day"), "2 steps 3200");
@@ -81,7 +81,7 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
         (figures(&ana, "pulse"), figures(&ana, "pulse --since 2026-03-03")),
         ("1 pulse 65".into(), "3 pulse 70".into())
     );
-    assert!(ana.types("insights steps").said().contains("may differ"));
+    assert!(ana.types("insights steps").said().contains("may not match"));
 
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
     let head = "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"export.xml\"";

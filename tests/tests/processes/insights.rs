@@ -53,7 +53,7 @@ pub fn household(world: &World) -> Option<Node> {
 
 /// A screen's text without its markup, once all data is read.
 pub fn read(page: &mut Http, path: &str) -> String {
-    let is_whole = |body: &String| !body.contains("not read all your data") && !body.contains("data-wait");
+    let is_whole = |body: &String| !body.contains("hasn’t read all your data") && !body.contains("data-wait");
     let body = eventually("the index is filled", 60, || Some(page.get(path).body).filter(is_whole));
     body.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
 }
@@ -92,7 +92,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ("/insights", "You spent €318.08 in December 2030"),
         ("/insights", "You spent £7.50 in December 2030"),
         ("/insights/renews", "These 3 cost you about €66.48 a month."),
-        ("/insights/Ondelle", "You have paid Ondelle €527.76 since 2029"),
+        ("/insights/Ondelle", "You’ve paid Ondelle €527.76 since 2029"),
         ("/data?q=tesco", "£7.50, "),
         ("/insights/energy", "December600 kWh555 kWh"),
     ] {
@@ -138,7 +138,7 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
     assert_eq!(columns(&camille.items("payments"), &["amount", "payee"]), ["-649 Darty", "649 Darty"]);
     assert_eq!(sums("insights left-out"), ["3200 own", "649 refunds"]);
     let screen = read(&mut enter(&camille), "/insights");
-    for text in ["You spent €0.00", "Transfers to your own accounts€3,200.00", "taken off€649.00", "It can be wrong"]
+    for text in ["You spent €0.00", "Transfers to your own accounts€3,200.00", "(deducted)€649.00", "It can be wrong"]
     {
         assert!(screen.contains(text), "{text}: {screen}");
     }
@@ -230,10 +230,10 @@ fn on_four_mondays_today_says_something_new_and_true() {
         (
             6,
             "2031-01-05;PRLV SEPA ONDELLE REF 311;-26,99;EUR\n",
-            "Ondelle became dearer€36.00 more a year",
+            "Ondelle: price went up€36.00 more a year",
             "€68.09 in the week to 5 January",
         ),
-        (13, "2031-01-12;CB SNCF;-58,00;EUR\n", "The largest part went to SNCF", "€99.10 in the week to 12 January"),
+        (13, "2031-01-12;CB SNCF;-58,00;EUR\n", "The biggest share went to SNCF", "€99.10 in the week to 12 January"),
         (
             20,
             "2031-01-19;CB MONOPRIX;-3,00;EUR\n",
@@ -243,7 +243,7 @@ fn on_four_mondays_today_says_something_new_and_true() {
         (
             27,
             "2031-01-26;CB CINELUNE 25/01;-11,99;EUR\n",
-            "€11.99 a month since 26 January. Before, it was €9.99",
+            "Up from €9.99 to €11.99 a month since 26 January",
             "€53.09 in the week to 26 January",
         ),
     ];
@@ -261,7 +261,7 @@ fn on_four_mondays_today_says_something_new_and_true() {
         for text in [&format!("Monday {monday} January"), news, spent, company] {
             assert!(today.contains(text) && !earlier.contains(text), "{text}: {today}");
         }
-        assert!(!today.contains("Monoprix became") && !today.contains("Monoprix renews"), "{today}");
+        assert!(!today.contains("Monoprix: price") && !today.contains("Monoprix renews"), "{today}");
         assert!(!today.contains("Chloe"), "a friend is no company: {today}");
         earlier += &today;
     }
@@ -279,7 +279,7 @@ fn on_four_mondays_today_says_something_new_and_true() {
     ana.start();
     let mut page = enter(&ana);
     let today = read(&mut page, "/");
-    assert!(today.contains("Allod knows no spending after 26 January"), "{today}");
-    assert!(!today.contains("things this week") && !today.contains("thing this week"), "{today}");
+    assert!(today.contains("Allod has no spending data after 26 January"), "{today}");
+    assert!(!today.contains("updates this week") && !today.contains("update this week"), "{today}");
     assert!(read(&mut page, "/insights/renews").contains("was expected on 5 February"));
 }

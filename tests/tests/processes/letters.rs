@@ -141,11 +141,11 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     shop.awaits("contact/me/city", "ana", "Lyon");
 
     let home = format!("/requests/{}", ana.items("rights")[0]["request"].as_str().unwrap());
-    has(&page.get("/move/sent").body, &[&home, "Nothing has gone out yet"]);
+    has(&page.get("/move/sent").body, &[&home, "Nothing has been sent yet"]);
     has(&page.get(&home).body, &["now: 8 rue des Glycines, 69003 Lyon.", "address: 23 rue du Moulin, 75011 Paris."]);
     has(&page.get(&format!("{home}/letter/0?format=eml")).body, &["To: <privacy@perrin.example>"]);
     page.submit(&home, &format!("{home}/step"), "what=sent&by=email&on=2024-01-31");
-    has(&page.get("/").body, &["Perrin should have answered by 29 February 2024"]);
+    has(&page.get("/").body, &["Perrin should have replied by 29 February 2024"]);
     has(&page.get(&format!("{home}/write?what=complaint")).body, &["3 place de Fontenoy", "Article 77"]);
     assert_eq!(ana.items("rights")[0]["next"]["what"], "remind", "looking at a complaint stores nothing");
 

@@ -61,7 +61,7 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     assert_eq!(shop.items("customer-list --linked")[0], his, "a link takes no record from another customer");
     its.post("/customer-list/unlink", &format!("record={record}"));
     assert_eq!(rows(&shop, "")[1], "Ben offered");
-    assert!(its.get(&format!("/customer-list/link?record={record}&who=Ben")).contains("anybody can choose any name"));
+    assert!(its.get(&format!("/customer-list/link?record={record}&who=Ben")).contains("anyone can choose any name"));
     its.post("/customer-list/link", &format!("record={record}&customer={person}"));
     assert_eq!(shop.items("customer-list --linked")[0], his);
 }
@@ -84,7 +84,7 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     shop.does(&format!("rights answer {id} done --yes"));
     let id = asks(&eve, &shop, "access");
     let shown = shop.types(&format!("rights show {id}")).said();
-    assert!(shown.contains(&card) && shown.contains("Same phone, only by this person’s own word"), "{shown}");
+    assert!(shown.contains(&card) && shown.contains("Same phone, based only on what this person says"), "{shown}");
     assert_eq!(shop.refused(&format!("rights answer {id} refuse --ground no --include {card}")).code, "usage");
     let left_out = shop.does(&format!("rights answer {id} done --yes"))["left_out"].clone();
     let claimed = ["email", "phone", "part_of_name"].map(|same| json!({ "own_word": true, "same": same }));
@@ -93,7 +93,7 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     assert!(["door code", "Martin", "left_out"].iter().all(|secret| !told.contains(secret)), "{told}");
     let id = asks(&eve, &shop, "erase");
     let reply = format!("/requests/{id}/reply");
-    assert!(its.post(&reply, "outcome=done").contains("records that you have not seen"));
+    assert!(its.post(&reply, "outcome=done").contains("records you haven’t seen"));
     assert_eq!(status(&its.post(&reply, &format!("outcome=done&seen={card}"))), 303);
     assert_eq!(shop.get(&format!("{card}/note")), "her door code");
 
@@ -104,7 +104,7 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     assert!(!its.get(&path).contains(&card));
     assert!(its.post(&reply, "search=yes&q=martin+690").contains(&card));
     shop.does("peers account Cam 0041");
-    assert!(shop.types(&format!("rights show {id}")).said().contains("Same customer number, by what you noted"));
+    assert!(shop.types(&format!("rights show {id}")).said().contains("Same customer number, based on your records"));
     let eves = asks(&eve, &shop, "access");
     let shown = shop.types(&format!("rights show {eves}")).said();
     assert!(!shown.contains(&card), "the card has another customer's number now: {shown}");

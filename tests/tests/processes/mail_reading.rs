@@ -144,6 +144,6 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     pair(&shop, &ana);
     ana.does("grant shop document/*/title --purpose care --yes");
     server.put(ANA, "INBOX", &mail(PASS, "billing@clinic.example", 20, "results.pdf"));
-    assert!(ana.types("mail sync").good().said().contains("One document came"));
+    assert!(ana.types("mail sync").good().said().contains("One document arrived"));
     assert_eq!(["document", "waiting_document"].map(|kind| ana.items(&format!("list {kind}")).len()), [1, 1]);
 }

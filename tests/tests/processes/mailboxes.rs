@@ -144,9 +144,9 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
     browser.look("mailbox-servers");
     type_password("zibeline");
-    browser.awaits("#said", "refused the user name or the password");
+    browser.awaits("#said", "rejected the username or password");
     type_password(&password);
-    browser.awaits("#said", "Allod now reads");
+    browser.awaits("#said", "while Allod is open, it will read");
     eventually("the first reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
     browser.go("/mail");
     browser.follow("form[action^='/mail/check'] button");
@@ -162,7 +162,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.look("mailbox-fails");
     browser.follow(".ledger .actions button");
     type_password(&server.password(ANA));
-    browser.awaits("#said", "from where it had stopped");
+    browser.awaits("#said", "from where it left off");
     eventually("the reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
     browser.follow(".ledger form.end button");
     assert!(ana.items("mail").is_empty());

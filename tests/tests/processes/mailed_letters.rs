@@ -68,7 +68,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(ana.refused(&format!("rights send {id} --yes")).code, "not_found", "there is no mailbox");
     server.connect(&ana, ANA);
     let unconfirmed = ana.types(&format!("rights send {id}"));
-    has(&unconfirmed.stderr, &["Article 15 GDPR", &format!("goes to {AGENCY}, from {ANA}")]);
+    has(&unconfirmed.stderr, &["Article 15 GDPR", &format!("will go to {AGENCY} from {ANA}")]);
     assert_eq!(unconfirmed.exit, 2);
 
     let (home, seen) = (format!("/requests/{id}"), fingerprint(&ana, &id));
@@ -86,7 +86,9 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(click(), 409);
     let sent = shown(&ana, &id);
     let message_id = sent["sent"]["message_id"].as_str().unwrap();
-    has(&page.get("/").body, &["to know", "Perrin must answer by"]);
+    let today = page.get("/").body;
+    has(&today, &["Perrin must reply by"]);
+    assert!(["one update.", " updates.", " more update"].iter().any(|news| today.contains(news)), "{today}");
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
     let letter = String::from_utf8(letter).unwrap();
     assert!(letter.contains(message_id) && !letter.contains("X-Unsent"), "{letter}");
@@ -122,19 +124,22 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!([&waiting["state"], &waiting["due"]], [&json!("waiting"), &sent["due"]], "the agency has the letter");
     assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
     let today = page.get("/").body;
-    assert!(today.contains("Perrin replied to your letter") && !today.contains("no answer yet"), "{today}");
+    assert!(today.contains("Perrin replied to your letter") && !today.contains("no reply yet"), "{today}");
     let (screen, terminal) = (page.get(&home).body, ana.types(&format!("rights show {id}")).good().said());
     has(&screen, &["5 years. &lt;script&gt;[2J\nJo", "nothing confirms that Perrin wrote it", "rent.csv"]);
-    has(&terminal, &["5 years. <script>[2J", "keeps only a few replies"]);
+    has(&terminal, &["5 years. <script>[2J", "only keeps a few replies"]);
     assert!(screen.find("Ticket 88") < screen.find("Your passport?"), "the confirmed reply comes first");
-    assert_eq!([screen.matches("Is this the answer?").count(), terminal.matches("--reply").count()], [5, 5]);
-    assert!(!terminal.contains("When the answer comes"), "{terminal}");
+    assert_eq!(
+        [screen.matches("Is this the reply to your request?").count(), terminal.matches("--reply").count()],
+        [5, 5]
+    );
+    assert!(!terminal.contains("When the reply arrives"), "{terminal}");
     page.submit(
         &home,
         &format!("{home}/file"),
         &format!("what=aside&reply={}", waiting["replies"][2]["reply"].as_str().unwrap()),
     );
-    has(&page.get(&home).body, &["You said that it is no answer"]);
+    has(&page.get(&home).body, &["You said this isn’t the reply to your request"]);
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
     let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
@@ -144,7 +149,10 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let answered = shown(&ana, &id);
     assert_eq!((&answered["state"], ana.items("list transaction").len()), (&json!("answered"), 2));
     assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
-    assert!(!page.get("/").body.contains("#replies") && !page.get(&home).body.contains("Is this the answer?"));
+    assert!(
+        !page.get("/").body.contains("#replies")
+            && !page.get(&home).body.contains("Is this the reply to your request?")
+    );
     assert_eq!([server.mails(AGENCY, "INBOX").len(), server.mails(ANA, SENT).len()], [1, 1]);
 }
 
@@ -195,7 +203,7 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     assert!(unknown["state"] == "draft" && String::from_utf8_lossy(&letter).contains(message_id));
     assert_eq!(ana.refused(&format!("rights send {id} --yes")).code, "conflict");
     let (mut page, home) = (Http::entering(ana.does("open")["url"].as_str().unwrap()), format!("/requests/{id}"));
-    has(&page.get("/").body, &["Your letter to Perrin may not have left"]);
+    has(&page.get("/").body, &["Your letter to Perrin may not have been sent"]);
     let mut click = |seen: &str| {
         page.submit(&home, &format!("{home}/send"), &format!("from={ANA}&again=yes&fingerprint={seen}"));
         ana.does(&format!("rights show {id}"))["state"].clone()
@@ -217,12 +225,12 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     assert_eq!(ana.does(&format!("rights send {lost} --yes"))["in_sent_folder"], true);
     until("the bounce", 30, || replies(&shown(&ana, &lost)) == ["bounce thread false"]);
     assert_eq!(shown(&ana, &lost)["state"], "draft");
-    has(&page.get("/").body, &["Your letter to Partie came back", "privacy@partie.example"]);
+    has(&page.get("/").body, &["Your letter to Partie bounced", "privacy@partie.example"]);
     has(&page.get(&home).body, &["Send it to the same address again"]);
-    has(&ana.types("rights").good().said(), &["came back"]);
+    has(&ana.types("rights").good().said(), &["bounced"]);
     ana.does(&format!("companies add Partie --email {AGENCY}"));
     let sent = ana.does(&format!("rights send {lost} --yes"));
     assert_eq!([&sent["state"], &sent["sent"]["to"]], ["waiting", AGENCY]);
-    has(&page.get(&home).body, &["Your email to privacy@partie.example came back", "The letter went again"]);
+    has(&page.get(&home).body, &["Your email to privacy@partie.example bounced", "The letter was resent"]);
     until("the last letter", 30, || server.mails(AGENCY, "INBOX").len() == 3);
 }

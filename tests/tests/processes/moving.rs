@@ -148,24 +148,32 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         assert!(before == (files(&other.home), dump()) && !joining.home.exists(), "{named} changed something");
     };
     let url = database.url();
-    all_refuse(&Company::at(&world, "mysql://shop:hunter2@127.0.0.1/shop").files(), 2, "not hold a PostgreSQL URL");
-    all_refuse(&Company::at(&world, &url.replace("postgres@", "shop:hunter2@")).files(), 8, "not let this user in");
+    all_refuse(
+        &Company::at(&world, "mysql://shop:hunter2@127.0.0.1/shop").files(),
+        2,
+        "doesn't contain a PostgreSQL URL",
+    );
+    all_refuse(
+        &Company::at(&world, &url.replace("postgres@", "shop:hunter2@")).files(),
+        8,
+        "refused this user's login",
+    );
     all_refuse("--url-file postgresql://shop:hunter2@127.0.0.1/shop --secret-file x", 2, "name of a file");
     let short = Company::at(&world, &url);
     fs::write(&short.secret_file, "hunter2").unwrap();
     all_refuse(&short.files(), 2, "/dev/urandom");
     let piped = format!("store move --url-file {} --secret-file /dev/stdin", company.url_file.display());
-    assert!(other.types_with(&piped, &"x".repeat(40)).stderr.contains("an ordinary file that stays"));
+    assert!(other.types_with(&piped, &"x".repeat(40)).stderr.contains("a regular, permanent file"));
     assert_eq!(world.home("ana", "person").refused(&format!("store move {}", company.files())).exit, 2);
     assert_eq!(database.sql("SELECT to_regnamespace('allod_store') IS NULL"), "t");
 
     let shop = company.moves(world.home("shop", "vendor"));
-    all_refuse(&Company::at(&world, &url).files(), 6, "another secret");
+    all_refuse(&Company::at(&world, &url).files(), 6, "a different secret");
     assert!(other.refused(&format!("store move {}", company.files())).message.contains("belongs to another home"));
     assert_eq!(other.refused(&format!("store join {} --shard 0", company.files())).code, "already_exists");
     assert_eq!(joining.refused(&format!("store join {} --shard 7", company.files())).exit, 4);
     database.sql("UPDATE allod_store.format SET version = 99");
-    all_refuse(&company.files(), 1, "has version 99");
+    all_refuse(&company.files(), 1, "is version 99");
     assert_doctor(&shop, 0, &["!node-database-version"]);
 
     // Another company is moved into the emptied database, under the same secret.
@@ -197,7 +205,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     let (ana, backup) = (world.person("ana"), world.place().join("backup"));
     pair(&third, &ana);
     lend(&ana, &third, "city", "Arles");
-    assert!(third.types(&format!("backup {}", backup.display())).good().said().contains("shard 3 only"));
+    assert!(third.types(&format!("backup {}", backup.display())).good().said().contains("only contains shard 3"));
     third.stop();
     let mut back = world.nowhere("back");
     back.listen.clone_from(&third.listen);

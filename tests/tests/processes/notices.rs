@@ -61,14 +61,14 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let screen = page_of(&ana).get(&format!("/requests/{id}")).body;
     assert!(screen.contains("By registered post") && !screen.contains(r#"value="email""#), "{screen}");
     for way in ["", "--by email", "--by button"] {
-        has(&ana.refused(&format!("rights sent {id} {way}")).message, &["must go on paper"]);
+        has(&ana.refused(&format!("rights sent {id} {way}")).message, &["must be on paper"]);
     }
     ana.does(&format!("rights sent {id} --by hand --on 2025-01-31"));
-    has(&String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout), &["likely 28 February 2025"]);
+    has(&String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout), &["probably 28 February 2025"]);
 
     ana.does("set contact/me/country=Italy");
     let unchecked = ana.types(&cancel("--kind tenancy")).good().stderr;
-    assert!(unchecked.contains("has not checked the law") && !unchecked.contains("Article"), "{unchecked}");
+    assert!(unchecked.contains("hasn’t checked the law") && !unchecked.contains("Article"), "{unchecked}");
 }
 
 #[test]
@@ -81,24 +81,24 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     };
     ana.does("companies add SFR --email dpo@sfr.example");
     let phone = format!("rights request SFR cancel --kind phone --to {here} --yes");
-    has(&ana.types(&format!("{phone} --number 77-1")).stderr, &["cancel there", "--contract-email"]);
+    has(&ana.types(&format!("{phone} --number 77-1")).stderr, &["a cancel button there", "--contract-email"]);
     ana.does("companies add SFR --contract-email clients@sfr.example");
     ana.does(&format!("{phone} --number 77-1"));
     let again = ana.does(&phone);
     has(&letter(&again), &["77-1", "L224-39", "clients@sfr.example"]);
     let mut page = page_of(&ana);
-    has(&page.get("/").body, &["One thing needs you", "2 letters wait"]);
+    has(&page.get("/").body, &["One item needs your attention", "2 letters to send"]);
     assert!(cancelled(&ana).is_empty(), "a draft ends nothing");
 
     let id = again["request"].as_str().unwrap();
     has(&page.get(&format!("/requests/{id}/sent?by=email")).body, &["mailto:clients@sfr.example?subject="]);
     ana.does(&format!("rights sent {id} --by email --on {}", months_ago(1)));
     assert_eq!(cancelled(&ana), ["19.99"]);
-    has(&page.get("/").body, &["after the contract’s last day"]);
-    assert!(!page.get("/insights/SFR").body.contains("Write to end it"));
+    has(&page.get("/").body, &["after the contract’s end date"]);
+    assert!(!page.get("/insights/SFR").body.contains("Cancel contract"));
     ana.does(&format!("rights ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
-    assert!(today.contains("You cancelled") && !today.contains("after the contract’s last day"), "{today}");
+    assert!(today.contains("You cancelled") && !today.contains("after the contract’s end date"), "{today}");
     ana.does(&format!("rights withdraw {id}"));
 
     let insurance = "rights request MAIF cancel --kind insurance --by insurer";
@@ -118,10 +118,10 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
     assert!(json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald"));
 
     ana.does("companies add EDF --contract-email clients@edf.example");
-    has(&ana.refused("rights request EDF rectify address --yes").message, &["the day on which you move"]);
+    has(&ana.refused("rights request EDF rectify address --yes").message, &["your moving date"]);
     let (mut page, form) =
         (page_of(&ana), "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=EDF&number-EDF=4-2");
-    has(&page.submit("/move", "/move", form).body, &["Say on which day", r#"value="4-2""#]);
+    has(&page.submit("/move", "/move", form).body, &["Enter your moving date", r#"value="4-2""#]);
     page.submit("/move", "/move", &format!("{form}&on=2031-03-15"));
     let id = ana.items("rights")[0]["request"].as_str().unwrap().to_owned();
     let notice = letter(&ana.does(&format!("rights show {id}")));
@@ -139,11 +139,11 @@ fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contra
     ana.does(&format!("companies update --from {here}/list"));
     ana.does("companies add Sonora --email info@sonora.example");
     let cancel = format!("rights request Sonora cancel --kind other --number 7 --to {here} --yes");
-    has(&ana.refused(&cancel).message, &["none for Sonora"]);
+    has(&ana.refused(&cancel).message, &["no address for Sonora"]);
 
     let mut page = page_of(&ana);
-    assert!(!page.get("/").body.contains("list of companies is gone"));
+    assert!(!page.get("/").body.contains("list of companies is missing"));
     fs::remove_file(ana.home.join("public-companies.json")).unwrap();
-    has(&page.get("/").body, &["The public list of companies is gone"]);
-    has(&page.get("/companies/search").body, &["Fetch the list", "Fetch the list of the CNIL"]);
+    has(&page.get("/").body, &["The public list of companies is missing"]);
+    has(&page.get("/companies/search").body, &["Download the list", "Download the CNIL list"]);
 }

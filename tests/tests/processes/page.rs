@@ -359,7 +359,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
         let body = page.get(path).body;
         assert!(body.contains(text), "{path} lacks {text}: {body}");
     };
-    shows("/companies", "You lend nothing");
+    shows("/companies", "You aren’t lending anything");
     pair(&alice, &shop);
     alice.does("set contact/me/city=Paris");
     alice.does("grant shop contact/me/city --purpose delivery --mode once --yes");
@@ -368,10 +368,10 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     alice.does("peers rename shop baker");
     shows("/", "You lent <mark>your city</mark> to <bdi>baker</bdi>");
     alice.does("set contact/me/city=Lyon");
-    shows("/move/sent", "<bdi>baker</bdi> keeps the old address");
+    shows("/move/sent", "<bdi>baker</bdi> will still have your old address");
     shows("/companies/baker", "<mark>Paris</mark>");
     alice.does("revoke baker --yes");
-    shows("/companies", "You lend nothing");
+    shows("/companies", "You aren’t lending anything");
     let past = page.get("/happened?peer=baker").body;
     assert!(past.find("You took back").unwrap() < past.find("You lent").unwrap(), "{past}");
     alice.does("lock");

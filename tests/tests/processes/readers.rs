@@ -105,7 +105,7 @@ fn small_files_that_become_gigabytes_stop_no_node_and_are_not_read_again() {
     settle(&world, &ana, "2020");
     assert_eq!(waiting(&ana), ["few.vcf output", "many.vcf memory"]);
     let said = ana.types("collect list").said();
-    assert!(said.contains("many.vcf, because it needed too much memory") && said.contains("collect retry"), "{said}");
+    assert!(said.contains("many.vcf because it needed too much memory") && said.contains("collect retry"), "{said}");
 
     ana.does(&format!("collect retry {many}"));
     until("it comes in", 300, || ana.items("list contact").len() == 1);
@@ -137,7 +137,7 @@ fn a_file_that_is_given_up_is_named_on_each_way_in() {
     let world = World::new(Engine::Sled);
     let (ana, cards) = (world.person("ana"), swelling_cards(3));
     let file = put(&world, "swell.vcf", &cards);
-    for (lang, expected) in [("en", "Allod stopped reading swell.vcf, because it would"), ("fr", "à lire swell.vcf")] {
+    for (lang, expected) in [("en", "Allod stopped reading swell.vcf because it would"), ("fr", "à lire swell.vcf")] {
         let refused = ana.types(&format!("import {file} --lang {lang}"));
         assert!(refused.exit == 1 && refused.stderr.contains(expected), "{refused}");
     }

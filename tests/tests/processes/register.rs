@@ -164,22 +164,22 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
     let folder = format!("folder={}", Path::new(&put(&world, "in/.hidden", "")).parent().unwrap().display());
     for (path, form, screen, expected) in [
         ("/import", &file(BANK)[..], "/companies", "Salle Ourcq"),
-        ("/companies/find", &file(BANK), "/companies/find", "found no mail"),
-        ("/import", &file(&inbox()), "/import/done", "looked at 4 mails"),
+        ("/companies/find", &file(BANK), "/companies/find", "didn’t find any emails"),
+        ("/import", &file(&inbox()), "/import/done", "looked at 4 emails"),
         ("/companies/find", &file(&inbox()), "/companies/found", "Chloé Besson"),
         ("/companies/found", "shown=Sondage", "/companies?has=address", "One company may have your address"),
         ("/companies/Ondelle/note", "what=address", "/companies/Ondelle", "<mark><bdi>Moulin"),
         ("/companies/add", "name=found&has=address%0D%0A%3Cscript%3E", "/companies/%20found", "&lt;script&gt;"),
         ("/companies/Ondelle/remove", "", "/data/contact/me", "1 company has this"),
         ("/collect", &folder, "/import", "Stop reading"),
-        ("/collect/remove", &folder, "/import", "no longer reads"),
+        ("/collect/remove", &folder, "/import", "has stopped reading"),
     ] {
         assert_eq!(page.submit("/companies", path, form).status, 303, "{path}");
         let shown = page.get(screen).body;
         assert!(shown.contains(expected), "{screen} lacks {expected}: {shown}");
     }
     let refused = page.submit("/companies", "/companies/add", "name=Perrin&web=javascript://a.b/").body;
-    assert!(refused.contains("not a web address") && refused.contains("value=\"Perrin\""), "{refused}");
+    assert!(refused.contains("Enter a web address") && refused.contains("value=\"Perrin\""), "{refused}");
 }
 
 /// Returns once the files that are in the folder have been dealt with: a mail that arrives after them is written last.

@@ -34,11 +34,11 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     let (mut hers, waiting) = (page(&ana), ana.items("rules")[0]["waiting"][0]["ask"].as_str().unwrap().to_owned());
     assert!(waiting.starts_with(&ad));
     hers.submit("/rules", &format!("/asks/{waiting}/why"), "");
-    assert!(!hers.get("/rules").body.contains("still waits"));
+    assert!(!hers.get("/rules").body.contains("still waiting"));
 
     ana.does("grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes");
     until("the shop looks", 60, || shop.tries("get contact/me/street contact/me/city --from ana").is_ok());
-    in_order(&hers.get("/companies/shop").body, &["used your things once"]);
+    in_order(&hers.get("/companies/shop").body, &["used your details once"]);
     ana.does("revoke shop --yes");
     let mut theirs = page(&shop);
     until("the shop reads it", 60, || theirs.get("/").body.contains("took back their <bdi>address"));
@@ -59,10 +59,10 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     in_order(&page.get("/rules").body, &["One rule says no, and one says yes", "ads", "<mark>your email"]);
     in_order(&page.get("/").body, &["Your rule lent", "/take-back?", "Take it back", &more]);
     in_order(&page.get("/happened").body, &["One of your rules lent <mark>", "One of your rules said no", "You lent"]);
-    in_order(&page.get(&format!("/asks/{more}")).body, &["usually needs", "did before", "Lend what is marked"]);
+    in_order(&page.get(&format!("/asks/{more}")).body, &["usually needed", "did before", "Lend what’s marked"]);
     in_order(
         &ana.types(&format!("answer {more} --yes")).good().stderr,
-        &["usually needs: your birthday", "did before"],
+        &["usually needed for this purpose: your birthday", "did before"],
     );
 
     assert_eq!(shop.does("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"], "ana");

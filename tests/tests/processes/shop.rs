@@ -116,7 +116,7 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
     assert!(read("ben.csv").contains(",2 rue Basse,Paris") && !read("names.csv").contains("Paris"));
     assert_eq!(to_delete(&shop, "all.csv"), json!([]));
 
-    assert!(ana.types("revoke shop contact/me/city").good().said().contains("as a file, which may remain"));
+    assert!(ana.types("revoke shop contact/me/city").good().said().contains("as a file, which it may still have"));
     until("the file is due", 20, || to_delete(&shop, "all.csv") == json!(["Ana"]));
     assert_eq!([to_delete(&shop, "ben.csv"), to_delete(&shop, "names.csv")], [json!([]), json!([])]);
     ben.does("remove contact/me/street --yes");

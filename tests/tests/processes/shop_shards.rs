@@ -10,7 +10,7 @@ pub fn two_shards(world: &World, company: &Company) -> ([Member; 2], [Node; 3]) 
     let (shop, second) = (company.first("shop"), company.new_shard("second").started());
     for node in [&shop, &second] {
         until("each shard reaches the other", 60, || {
-            let knows = node.types("peers").stderr.contains("only shard");
+            let knows = node.types("peers").stderr.contains("only covers shard");
             knows && node.tries("customers").is_ok_and(|all| all["missing"].is_null())
         });
     }
@@ -48,7 +48,7 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     shop.does("peers rename Ana Ben");
     shop.does(&format!("set invoice/7/total=42 --about {}", &his[..10]));
     assert_eq!((shop.items("list invoice").len(), second.items("list invoice").len()), (0, 1));
-    assert!(shop.types("forget Cleo --yes").stderr.contains("this shard only"));
+    assert!(shop.types("forget Cleo --yes").stderr.contains("only looked up on this shard"));
 
     let requests = [asks(&ben, &shop, "access"), asks(&ana, &second, "access")];
     let listed = one_by_one(&shop, "rights --in");
@@ -74,14 +74,14 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     second.stop();
     let rest = shop.does("customers");
     assert_eq!((names(&rest).len(), &rest["missing"]), (1, &json!([1])));
-    assert!(shop.types("rights").good().stderr.contains("Shard 1 does not answer"));
+    assert!(shop.types("rights").good().stderr.contains("Shard 1 isn’t responding"));
     for line in [format!("peers show {his}"), format!("rights show {}", requests[0])] {
         assert_eq!(shop.refused(&line).code, "unreachable");
     }
     let leak = "breach contact/me/city --text Stolen --yes";
     for line in [ask, leak] {
         let outcome = shop.types(line);
-        assert!(outcome.exit == 8 && outcome.stderr.contains("customers of shard 1"), "{}", outcome.stderr);
+        assert!(outcome.exit == 8 && outcome.stderr.contains("Customers on shard 1"), "{}", outcome.stderr);
     }
     second.start();
     until("all are told", 60, || shop.tries(leak).is_ok());

@@ -72,10 +72,10 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     assert_eq!(refused_run(&spare, &[]), (1, "conflict".to_owned()));
     assert_eq!(refused_run(&spare, &["--standby", "--listen", "/ip4/127.0.0.1/udp/9"]), (2, "usage".to_owned()));
     assert_eq!(spare.stand_by()["role"], "standby");
-    assert!(!listens(&spare) && spare.types("status").good().said().contains("stands by for shard 0"));
+    assert!(!listens(&spare) && spare.types("status").good().said().contains("on standby for shard 0"));
     assert_eq!(spare.refused("peers").code, "unreachable");
     assert!(spare.does("doctor")["checks"].is_array());
-    assert!(page_of(&spare).contains("This Allod stands by"));
+    assert!(page_of(&spare).contains("This Allod is on standby"));
     let metrics = spare.gateway.call(&key, "GET /metrics", Value::Null).body;
     assert!(metrics.contains("allod_role{role=\"standby\"} 1") && !metrics.contains("allod_peers"), "{metrics}");
 

@@ -25,7 +25,7 @@ fn awaits(node: &Node, id: &str, state: &str) {
 fn both_sides_have_one_receipt_that_another_program_checks() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = paired(&world);
-    assert!(alice.types("terms new few no-ads").good().said().contains("leave out some"));
+    assert!(alice.types("terms new few no-ads").good().said().contains("leave some of them out"));
     // The name is reserved, so the person's check of it asks no other machine.
     shop.does("domain prove shop.localhost");
     let id = text(&alice.does("terms propose shop SD-BASE-DP")["proposal"]);
@@ -51,7 +51,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
         data == receipt(&shop, "iso27560") && data.contains(&text(&its["hash"])) && !data.contains("Lyon"),
         "{data}"
     );
-    assert!(alice.types(&format!("receipt {}", lend("built-in"))).said().contains("nobody can tell who signed"));
+    assert!(alice.types(&format!("receipt {}", lend("built-in"))).said().contains("no one can tell who signed"));
     if !has_tool("python3") {
         return;
     }

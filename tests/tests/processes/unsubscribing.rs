@@ -68,11 +68,11 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     ana.start();
     let mut page = enter(&ana);
     bring(&world, &ana, &[belvoir(1)]);
-    assert!(!read(&mut page, "/").contains("still writes"), "a company has two days");
+    assert!(!read(&mut page, "/").contains("still emailing"), "a company has two days");
     bring(&world, &ana, &[belvoir(4)]);
     let today = read(&mut page, "/");
-    assert!(today.contains("Belvoir still writes to you") && today.contains("Object to its advertising"), "{today}");
-    assert!(read(&mut page, "/companies/Clairval").contains("to the site moved.example"));
+    assert!(today.contains("Belvoir is still emailing you") && today.contains("Object to its advertising"), "{today}");
+    assert!(read(&mut page, "/companies/Clairval").contains("to the website moved.example"));
     page.submit("/companies/Clairval", "/companies/company%2Fclairval/unsubscribe", "hosts=other.example");
     assert!(
         read(&mut page, "/companies/Clairval").contains("Nothing was sent"),
@@ -82,5 +82,5 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     ana.does("set contact/me/name=Ana contact/me/country=France");
     ana.does("companies add Belvoir --email privacy@belvoir.example");
     ana.does(&format!("rights request Belvoir object --yes --to {}", world.place().join("letter.txt").display()));
-    assert!(!read(&mut page, "/").contains("still writes"));
+    assert!(!read(&mut page, "/").contains("still emailing"));
 }

@@ -31,7 +31,7 @@ pub enum Action {
     Publish(TellArgs),
     Send(SendArgs),
     Close {
-        #[arg(value_name = "WISH")]
+        #[arg(value_name = "REQUEST")]
         intent: String,
     },
 }
@@ -53,7 +53,7 @@ pub struct AddArgs {
 
 #[derive(Args)]
 pub struct TellArgs {
-    #[arg(value_name = "WISH")]
+    #[arg(value_name = "REQUEST")]
     intent: String,
     #[arg(long, value_name = "ANSWER")]
     tell: Vec<String>,

@@ -38,7 +38,7 @@ enum Action {
     },
     Accept(AcceptArgs),
     Cancel {
-        #[arg(value_name = "WISH")]
+        #[arg(value_name = "REQUEST")]
         intent: String,
     },
     Follow {
@@ -63,7 +63,7 @@ enum Action {
 
 #[derive(Args)]
 struct ListArgs {
-    #[arg(value_name = "WISH")]
+    #[arg(value_name = "REQUEST")]
     intent: String,
     #[arg(long)]
     offline: bool,
@@ -73,7 +73,7 @@ struct ListArgs {
 
 #[derive(Args)]
 struct AddArgs {
-    #[arg(value_name = "WISH")]
+    #[arg(value_name = "REQUEST")]
     intent: String,
     #[arg(long, value_name = "NAME")]
     from: String,
@@ -92,7 +92,7 @@ struct AcceptArgs {
     only: Vec<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
-    #[arg(long, value_name = "WISH")]
+    #[arg(long, value_name = "REQUEST")]
     intent: Option<String>,
     #[command(flatten)]
     consent: Consent,

@@ -457,7 +457,7 @@ mod tests {
         let drawn = screen.draw(table());
         assert_eq!(
             drawn,
-            "Who       Things\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
+            "Who       Details\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
              \u{672c}\u{5c4b}      contact/me/email[2J"
         );
     }
@@ -470,7 +470,7 @@ mod tests {
             vec!["contact/b".into(), "name".into(), "today".into()],
         ];
         let table = Table::of(["column-record", "column-fields", "column-at"].map(translate).into(), rows);
-        assert!(screen.draw(table).ends_with("\ncontact/b  name    today"));
+        assert!(screen.draw(table).ends_with("\ncontact/b  name     today"));
     }
 
     #[test]
@@ -490,7 +490,7 @@ mod tests {
         assert!(drawn.lines().all(|line| UnicodeWidthStr::width(line) <= 30), "{drawn}");
         assert!(drawn.contains("contact/me/street") && drawn.contains("contact/me/city,"), "{drawn}");
         let narrower = screen(Layout::Columns, Some(20));
-        assert!(narrower.draw(table()).starts_with("Who: b\u{fc}cherei\nThings: contact/me/city"));
+        assert!(narrower.draw(table()).starts_with("Who: b\u{fc}cherei\nDetails: contact/me/city"));
     }
 
     #[test]
@@ -499,8 +499,8 @@ mod tests {
         let drawn = accessible.draw(table());
         assert_eq!(
             drawn,
-            "Who: b\u{fc}cherei\nThings: contact/me/city, contact/me/street\n\n\
-             Who: \u{672c}\u{5c4b}\nThings: contact/me/email[2J"
+            "Who: b\u{fc}cherei\nDetails: contact/me/city, contact/me/street\n\n\
+             Who: \u{672c}\u{5c4b}\nDetails: contact/me/email[2J"
         );
     }
 

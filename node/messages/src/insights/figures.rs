@@ -201,7 +201,7 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
     Some((locale.text(title), locale.text(line)))
 }
 
-/// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
+/// Returns a text such as "Up from €23.99 to €26.99 a month since 5 January."
 pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
     Some(locale.text(msg!(
         "insights-dearer-why",
@@ -255,7 +255,7 @@ mod tests {
     fn the_running_month_is_told_as_unfinished() {
         let locale = Locale::new(Lang::English);
         let said = |days| used(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
-        assert!(said(0).starts_with("You have walked 9 steps so far in "));
+        assert!(said(0).starts_with("You’ve walked 9 steps so far in "));
         assert!(said(-31).starts_with("You walked 9 steps in "));
     }
 

@@ -53,8 +53,8 @@ const MORNING: u64 = 1_795_511_400_000;
 
 pub fn usage_rows() -> Vec<Row> {
     vec![
-        row("frobnicate", Alone, 2, "usage", "There is no command \"frobnicate\".", "allod --help"),
-        row("stauts", Alone, 2, "usage", "There is no command \"stauts\". Did you mean status?", "allod --help"),
+        row("frobnicate", Alone, 2, "usage", "There's no \"frobnicate\" command.", "allod --help"),
+        row("stauts", Alone, 2, "usage", "There's no \"stauts\" command. Did you mean status?", "allod --help"),
         row("get", Alone, 2, "usage", "allod get needs a path.", "allod get contact/me/phone"),
         row("access", Alone, 2, "usage", "allod access needs a path or a name.", "allod access contact/me/phone"),
         row(
@@ -70,18 +70,18 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"--form\" is not expected here. Did you mean --from?",
+            "\"--form\" isn't expected here. Did you mean --from?",
             "allod get --help",
         ),
-        row("status extra", Alone, 2, "usage", "\"extra\" is not expected here.", "allod status --help"),
-        row("list --limit 0", Alone, 2, "usage", "\"0\" is not a value for --limit <N>.", "allod list --help"),
+        row("status extra", Alone, 2, "usage", "\"extra\" isn't expected here.", "allod status --help"),
+        row("list --limit 0", Alone, 2, "usage", "\"0\" can't be used with --limit <N>.", "allod list --help"),
         row("list --limit", Alone, 2, "usage", "--limit <N> needs a value.", "allod list --help"),
         row(
             "status --lang de",
             Alone,
             2,
             "usage",
-            "\"de\" is not a value for --lang <LANG>. Choose from: en, fr.",
+            "\"de\" can't be used with --lang <LANG>. Choose from: en, fr.",
             "allod status --help",
         ),
         row(
@@ -89,16 +89,23 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "--passphrase-file <FILE> and --no-passphrase do not go together.",
+            "--passphrase-file <FILE> and --no-passphrase can't be used together.",
             "allod init --help",
         ),
-        row("get a/b/c --from x --from y", Alone, 2, "usage", "--from <PEER> is given twice.", "allod get --help"),
+        row(
+            "get a/b/c --from x --from y",
+            Alone,
+            2,
+            "usage",
+            "--from <PEER> can only be used once.",
+            "allod get --help",
+        ),
         row(
             "set contact/me=x",
             Alone,
             2,
             "usage",
-            "contact/me is a whole record. Name one thing in it.",
+            "contact/me is a whole record. Choose one detail in it.",
             "a path like contact/me/email; allod list shows yours",
         ),
         row(
@@ -106,7 +113,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Name terms after counter, and none after accept or decline.",
+            "Give the name of some terms after counter, but not after accept or decline.",
             "allod terms show t-7f1k",
         ),
         row(
@@ -114,7 +121,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"number\" is not a type of value.",
+            "\"number\" isn't a type of value.",
             "text, integer, decimal, boolean, date, instant, bytes, list or map",
         ),
         row(
@@ -122,7 +129,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"Contact/me/x\" is not a path. Write it like contact/me/street.",
+            "\"Contact/me/x\" isn't a path. Write it like contact/me/street.",
             "allod set contact/me/street",
         ),
         row(
@@ -130,7 +137,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "You gave no value for contact/me/city.",
+            "You didn't give a value for contact/me/city.",
             "contact/me/city=VALUE, or the value on stdin",
         ),
         with_stdin(
@@ -149,7 +156,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"soon\" is not a time for --until.",
+            "\"soon\" isn't a date or time you can use with --until.",
             "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
         ),
         row(
@@ -157,7 +164,8 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Allod does not know the purpose \"adverts\". The closest are: TargetedAdvertising, AgeVerification, DeliveryOfGoods.",
+            "Allod doesn't recognise the purpose \"adverts\". Closest matches: TargetedAdvertising, AgeVerification, \
+             DeliveryOfGoods.",
             "--purpose with one of these",
         ),
         row(
@@ -165,7 +173,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"1w\" is not a duration for --lease.",
+            "\"1w\" isn't a duration you can use with --lease.",
             "10s, 10m, 24h, 30d or 1y",
         ),
         row(
@@ -181,7 +189,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"excel\" is not a value for --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
+            "\"excel\" can't be used with --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
             "allod import --help",
         ),
         row(
@@ -189,7 +197,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "g-1 names a whole loan. To take back a part, name who has it.",
+            "g-1 refers to a whole loan. To take back part of it, give the name of whoever has it.",
             "allod revoke NAME PATH",
         ),
         row(
@@ -197,7 +205,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Name at least one thing to ask for.",
+            "Name at least one detail to ask for.",
             "allod ask NAME contact/me/email --purpose PURPOSE",
         ),
         row(
@@ -213,7 +221,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            format!("\"nothing\" is not an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
+            format!("\"nothing\" isn't an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
             "--until with one of these",
         ),
         row(
@@ -221,7 +229,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"yesterday\" is not a time for --since.",
+            "\"yesterday\" isn't a date or time you can use with --since.",
             "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
         ),
         row(
@@ -229,7 +237,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"soon\" is not a duration for --expires.",
+            "\"soon\" isn't a duration you can use with --expires.",
             "10s, 10m, 24h, 30d or 1y",
         ),
         row(
@@ -237,39 +245,39 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"tcsh\" is not a value for <SHELL>. Choose from: bash, elvish, fish, powershell, zsh.",
+            "\"tcsh\" can't be used with <SHELL>. Choose from: bash, elvish, fish, powershell, zsh.",
             "allod completions --help",
         ),
-        row("man frobnicate", Alone, 2, "usage", "There is no command \"frobnicate\".", "allod --help"),
+        row("man frobnicate", Alone, 2, "usage", "There's no \"frobnicate\" command.", "allod --help"),
     ]
 }
 
 pub fn lonely_rows() -> Vec<Row> {
     vec![
-        row("status", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("get contact/me/email", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("log --follow", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("watch", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("stop", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("export --to out.json", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
+        row("status", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("get contact/me/email", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("log --follow", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("watch", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("stop", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("export --to out.json", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
         row(
             "export --format zip",
             Alone,
             2,
             "usage",
-            "A ZIP file is not written to the screen.",
+            "A ZIP file can’t be shown on screen.",
             "allod export --to all.zip",
         ),
-        row("revoke g-1", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("revoke acme", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("forget acme", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
-        row("invite", Alone, 3, "not_running", "Allod is not running for HOME.", "allod run"),
+        row("revoke g-1", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("revoke acme", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("forget acme", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("invite", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
         row(
             "accept ALLOD:AAAA",
             Alone,
             1,
             "invalid",
-            "A character of this invitation is wrong.",
+            "There's a wrong character in this invitation.",
             "copy it again, or use --image",
         ),
         row(
@@ -293,7 +301,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Allod needs your name, and cannot ask for it without a terminal.",
+            "Allod needs your name and can't ask for it without a terminal.",
             "allod init --name NAME",
         ),
         row(
@@ -301,7 +309,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "A new passphrase is needed, and there is no terminal to ask for it.",
+            "Allod needs a new passphrase and can't ask for it without a terminal.",
             "the same command with --passphrase-file FILE, or with --no-passphrase",
         ),
         row(
@@ -309,7 +317,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "A new passphrase is needed, and there is no terminal to ask for it.",
+            "Allod needs a new passphrase and can't ask for it without a terminal.",
             "the same command with --new-passphrase-file FILE, or with --no-passphrase",
         ),
         row(
@@ -317,33 +325,40 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "The passphrase file missing cannot be read: it does not exist.",
-            "--passphrase-file with a file in UTF-8 that you may read",
+            "The passphrase file missing can't be read: it doesn't exist.",
+            "--passphrase-file with a UTF-8 file you have permission to read",
         ),
         row(
             "set contact/me/photo=@missing.jpg",
             Alone,
             4,
             "not_found",
-            "There is no file missing.jpg.",
+            "The file missing.jpg doesn't exist.",
             "another path",
         ),
-        row("import missing.vcf", Alone, 4, "not_found", "There is no file missing.vcf.", "another path"),
+        row("import missing.vcf", Alone, 4, "not_found", "The file missing.vcf doesn't exist.", "another path"),
         row(
             "set contact/me/note=@.",
             Alone,
             1,
             "failed",
-            ". could not be read or written: it is a folder.",
+            ". couldn't be read or written: it's a folder.",
             "another path",
         ),
-        row("accept --image missing.png --yes", Alone, 4, "not_found", "There is no file missing.png.", "another path"),
+        row(
+            "accept --image missing.png --yes",
+            Alone,
+            4,
+            "not_found",
+            "The file missing.png doesn't exist.",
+            "another path",
+        ),
         row(
             "accept --image home/vault --yes",
             Alone,
             1,
             "invalid",
-            "home/vault is not a PNG or JPEG picture.",
+            "home/vault isn't a PNG or JPEG image.",
             "a photo or a screenshot, or paste the text",
         ),
         row(
@@ -351,7 +366,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             1,
             "already_exists",
-            "home/vault already exists. It was not overwritten.",
+            "home/vault already exists. It wasn't overwritten.",
             "another name",
         ),
         row(
@@ -359,7 +374,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             4,
             "not_found",
-            "There is no folder missing; nothing was written.",
+            "The folder missing doesn't exist. Nothing was written.",
             "mkdir missing, or another path",
         ),
         with_stdin(
@@ -369,7 +384,7 @@ pub fn lonely_rows() -> Vec<Row> {
                 Alone,
                 1,
                 "too_large",
-                "The value for contact/me/note has 262,147 bytes or more. The limit is 262,144.",
+                "The value for contact/me/note is 262,147 bytes or more. The limit is 262,144.",
                 "a smaller file, or split the value",
             ),
         ),
@@ -416,7 +431,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/peers/acme", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -424,7 +439,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/grants?peer=acme&limit=500", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -432,7 +447,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", "/v1/peers/a", engine(Refusal::NoPeer { name: "a".into(), nearest: "A".into() })),
             4,
             "not_found",
-            "You are not connected with anyone called \"a\". Did you mean A?",
+            "You're not connected with anyone called \"a\". Did you mean A?",
             "allod peers",
         ),
         row(
@@ -440,7 +455,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/peers/acme/forget", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -448,7 +463,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/peers/acme/resume", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -456,7 +471,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/sync", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -464,7 +479,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/asks", no_peer()),
             4,
             "not_found",
-            "You are not connected with anyone called \"acme\".",
+            "You're not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -472,7 +487,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/grants/g-1", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
             4,
             "not_found",
-            "No loan has the id g-1.",
+            "There's no loan with the id g-1.",
             "allod grants",
         ),
         row(
@@ -480,7 +495,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/grants/g-1/revoke", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
             4,
             "not_found",
-            "No loan has the id g-1.",
+            "There's no loan with the id g-1.",
             "allod grants",
         ),
         row(
@@ -488,7 +503,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/asks/a-1/decline", engine(Refusal::NoSuchAsk { id: "a-1".into() })),
             4,
             "not_found",
-            "No request has the id a-1.",
+            "There’s no request for details with the id a-1.",
             "allod asks",
         ),
         row(
@@ -500,7 +515,7 @@ pub fn refused_rows() -> Vec<Row> {
             ),
             2,
             "usage",
-            "Several ids begin with \"g-7\": g-7f1, g-7a0.",
+            "Several ids start with \"g-7\": g-7f1, g-7a0.",
             "type one more character",
         ),
         row(
@@ -508,7 +523,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::NoGrantFrom { peer: ana(), path: path() })),
             5,
             "no_grant",
-            "ana does not lend you contact/me/email.",
+            "ana isn't lending you contact/me/email.",
             "allod ask ana contact/me/email --purpose PURPOSE",
         ),
         row(
@@ -524,7 +539,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::GrantExpired { peer: ana(), path: path(), at: at(MORNING) })),
             5,
             "expired",
-            "ana lent you contact/me/email until 2026-11-24 09:10 UTC. That time is over.",
+            "ana lent you contact/me/email until 2026-11-24 09:10 UTC. That loan has ended.",
             "allod ask ana contact/me/email --purpose PURPOSE, if you still need it",
         ),
         row(
@@ -536,7 +551,7 @@ pub fn refused_rows() -> Vec<Row> {
             ),
             5,
             "lease_over",
-            "You have not heard from ana since 2026-11-24 09:10 UTC, so your copy could only be read until 2026-11-24 10:10 UTC.",
+            "You haven't heard from ana since 2026-11-24 09:10 UTC, so your copy could only be read until 2026-11-24 10:10 UTC.",
             "allod peers show ana",
         ),
         row(
@@ -552,7 +567,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::NoLiveAnswer { peer: ana() })),
             8,
             "unreachable",
-            "ana must be online for you to read this, and did not answer.",
+            "ana has to be online for you to read this, and it didn't respond.",
             "allod peers show ana",
         ),
         row(
@@ -560,7 +575,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::TooManyReads { peer: ana(), path: path(), most: 60 })),
             5,
             "declined",
-            "You have read contact/me/email from ana 60 times in an hour. That is the limit.",
+            "You've read contact/me/email from ana 60 times in an hour. That's the limit.",
             "again in an hour",
         ),
         row(
@@ -568,7 +583,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::Forked { peer: ana() })),
             7,
             "forked",
-            "You and ana have different histories. Both are kept, and nothing more is shared.",
+            "You and ana have different histories. Both have been kept, but sharing has stopped.",
             "allod forget ana, and ask the other side to do the same; then connect again",
         ),
         row(
@@ -585,23 +600,23 @@ pub fn refused_rows() -> Vec<Row> {
             7,
             "damaged",
             "The database is damaged.",
-            "allod restore FILE with a new --home; without such a file, use an earlier copy of this folder and connect again",
+            "allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again",
         ),
         row(
             "set contact/me/city=Paris",
             Refused("POST", "/v1/set", engine(Refusal::DiskFull {})),
             1,
             "failed",
-            "The disk is full. This change was not saved.",
-            "free some space, then again",
+            "The disk is full. This change wasn't saved.",
+            "free up some space, then try again",
         ),
         row(
             "set contact/me/city=Paris",
             Refused("POST", "/v1/set", NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into()),
             1,
             "failed",
-            "The disk is full, and Allod is stopping. It does not know whether this change was saved.",
-            "allod doctor; then start Allod again, and see whether the change is there (allod grants, allod log)",
+            "The disk is full, and Allod is stopping. It doesn't know whether this change was saved.",
+            "allod doctor; then start Allod again and check whether the change was saved (allod grants, allod log)",
         ),
         row(
             "set contact/me/age:integer=seven",
@@ -613,14 +628,14 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "invalid",
             "The value for contact/me/age must be a whole number.",
-            "digits alone, for example 42",
+            "digits only, for example 42",
         ),
         row(
             "accept https:example --yes",
             Fresh("POST", "/v1/accept", engine(Refusal::NotAnInvitation { begins: "https:exampl".into() })),
             1,
             "invalid",
-            "This is not an invitation: it begins with \"https:exampl\", and an invitation begins with \"ALLOD:\".",
+            "This isn't an invitation. It starts with \"https:exampl\", but invitations start with \"ALLOD:\".",
             "the text that allod invite shows",
         ),
         row(
@@ -629,23 +644,23 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "invalid",
             "The end of this invitation is missing.",
-            "copy it whole, or use --image",
+            "copy all of it, or use --image",
         ),
         row(
             "accept ALLOD:AAAA --yes",
             Refused("POST", "/v1/accept", engine(Refusal::ConnectedAlready { peer: "ana".into() })),
             1,
             "already_exists",
-            "You and ana are connected already.",
-            "allod peers show ana; if this is someone else, or they no longer know you, the same with --name and another name",
+            "You're already connected with ana.",
+            "allod peers show ana; if this is someone else, or they no longer know you, the same command with --name and a different name",
         ),
         row(
             "accept ALLOD:AAAA --yes",
             Refused("POST", "/v1/accept", engine(Refusal::InvitationUsed {})),
             1,
             "conflict",
-            "This invitation was used already. If that was not you, someone else tried.",
-            "ask for a new one, sent in another way",
+            "This invitation has already been used. If that wasn't you, someone else tried it.",
+            "ask for a new one, sent a different way",
         ),
         row(
             "accept ALLOD:AAAA --yes",
@@ -660,7 +675,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/accept", engine(Refusal::InviterSilent {})),
             8,
             "unreachable",
-            "Nobody answered at the addresses in this invitation.",
+            "There was no response from the addresses in this invitation.",
             "check that allod invite is still running there, and that you can reach their network",
         ),
         row(
@@ -668,7 +683,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/peers/acme/rename", engine(Refusal::PetnameTaken { name: "ana".into() })),
             1,
             "already_exists",
-            "You already call someone else \"ana\".",
+            "You're already using the name \"ana\" for someone else.",
             "allod peers",
         ),
         row(
@@ -676,7 +691,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/unlock", NodeRefusal::WrongPassphrase {}.into()),
             6,
             "locked",
-            "That is not the right passphrase.",
+            "That isn't the right passphrase.",
             "again, or allod passphrase --from-phrase with your 24 words",
         ),
         row(
@@ -684,16 +699,17 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/mail/servers", NodeRefusal::MailNeedsOauth { mailbox: "ana@hotmail.fr".into() }.into()),
             5,
             "needs_oauth",
-            "The provider of ana@hotmail.fr takes no password from programs, only its own sign-in (OAuth), which Allod \
-             lacks. Install the mail program Thunderbird, add your account there, and let Allod read its folder.",
-            "allod collect add FOLDER, with the folder ImapMail in Thunderbird's profile folder",
+            "The provider for ana@hotmail.fr doesn't accept passwords from apps, only its own sign-in (OAuth), which \
+             Allod doesn't support. Install the Thunderbird email app, add your account there, and let Allod read its \
+             folder.",
+            "allod collect add FOLDER, with the ImapMail folder in Thunderbird's profile folder",
         ),
         row(
             "mail remove ana@post.example",
             Fresh("POST", "/v1/mail/remove", NodeRefusal::NoMailbox { mailbox: "ana@post.example".into() }.into()),
             4,
             "not_found",
-            "Allod does not read the mailbox ana@post.example.",
+            "Allod isn't reading the mailbox ana@post.example.",
             "allod mail list",
         ),
         row(

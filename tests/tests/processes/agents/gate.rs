@@ -15,9 +15,10 @@ use serde_json::{Value, json};
 
 use super::{Assistant, CITY, NEW, PASSPHRASE, add, ana, page, proved, unlock, with_passphrase};
 
-/// Every command below `words` that `--help` lists, with a value for each of its arguments.
+/// Every command below `words` that the help lists, with a value for each of its arguments.
 fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
-    let help = node.types(&format!("{words} -h")).good().said();
+    let asking = if words.is_empty() { "help all".to_owned() } else { format!("{words} -h") };
+    let help = node.types(&asking).good().said();
     let usage = help
         .split_once("Usage: allod")
         .unwrap()
@@ -162,7 +163,7 @@ fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
     assert_eq!(&status, b"HTTP/1.1 100", "it is past the door");
     add(&ana, "Max");
     drop(form.write_all(b"lang=fr").and_then(|()| form.read_to_end(&mut Vec::new())));
-    assert!(page.get("/open").body.contains("Type your passphrase"));
+    assert!(page.get("/open").body.contains("Enter your passphrase"));
 }
 
 #[test]
@@ -200,13 +201,13 @@ fn a_passphrase_that_is_missing_in_a_file_or_in_the_keyring_allows_no_assistant(
     let why = |node: &Node| node.refused("agent add Eve --runs-at here").message;
     assert!(why(&world.person("Ben")).contains("Choose a passphrase"));
     let (mut ana, file) = (ana(&world), world.place().join("passphrase").display().to_string());
-    assert!(why(&ana).contains("must type"));
+    assert!(why(&ana).contains("need to enter"));
     ana.does(&format!("unlock --passphrase-file {file}"));
     assert!(why(&ana).contains("from a file"));
     let settings = ana.home.join("page.toml");
     fs::write(&settings, "name = 'a'\nport = 0\nlang = 'en'\nkeyring = true").unwrap();
     ana.crash();
-    assert!(why(&ana).contains("keeps your passphrase"));
+    assert!(why(&ana).contains("stores your passphrase"));
 
     fs::remove_file(settings).unwrap();
     ana.crash();

@@ -56,7 +56,7 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.go("/import");
     browser.choose(file(&world, "list.csv", LIST).as_ref());
     browser.follow(BUTTON);
-    browser.awaits("h1", "is the customer number?");
+    browser.awaits("h1", "has the customer number?");
     browser.look("list-number");
     browser.click("#number-client_no");
     browser.follow(BUTTON);
@@ -64,11 +64,11 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.follow("a[href='/customer-list']");
     browser.look("customer-list");
     browser.follow(".ledger button");
-    browser.awaits("h1", "One row of 4");
+    browser.awaits("h1", "One row out of 4");
 
     invites(&shop, &camille, "");
     browser.go(&format!("/requests/{}", asks(&camille, &shop, "erase")));
-    browser.awaits("#probable", "only by this person’s own word");
+    browser.awaits("#probable", "based only on what this person says");
     assert_eq!(browser.run("return document.querySelectorAll('input:checked').length"), 0);
     browser.click("#probable0");
     browser.fill("#q", "zoe");

@@ -35,14 +35,14 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.go(ana.does("open --print")["url"].as_str().unwrap());
     browser.awaits(".needs", "€64.20 (guessed)");
     browser.look("bills-today");
-    step(".needs .button[href^='/documents/']", "Allod knows of no payment");
+    step(".needs .button[href^='/documents/']", "Allod has no record of a payment");
     browser.look("bill-guessed");
     browser.fill("#amount", "much");
-    step("#correct button", "Write the amount like 34.95");
+    step("#correct button", "Enter an amount like 34.95");
     browser.fill("#amount", "46,20 €");
     step("#correct button", "may have settled it");
     assert!(!browser.texts("main").concat().contains("(guessed)"));
-    assert!(browser.texts("#paid").concat().contains("I paid it"));
+    assert!(browser.texts("#paid").concat().contains("Mark as paid"));
     step("#paid button[name=payment]", "is marked as paid");
     let warning = browser.texts("#warnings").concat();
     assert!(warning.contains("new payee") && !warning.contains("Before you pay"), "{warning}");
@@ -51,7 +51,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.look("bill-paid");
 
     browser.go("/data");
-    step("nav.local a[href='/documents']", "2 bills and papers");
+    step("nav.local a[href='/documents']", "2 bills and documents");
     browser.look("bills");
     browser.fill("input[type=search]", "f-204");
     step("form.search button", "One document with");

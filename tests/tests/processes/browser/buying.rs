@@ -206,10 +206,10 @@ impl Visit {
         lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&night)));
         let flat = json!({"name": "Flat", "price": {"currency": "EUR", "monthly": "8"}});
         lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&flat)));
-        browser.awaits(".offer:nth-child(3)", self.says("no price per kWh", "aucun prix du kWh"));
+        browser.awaits(".offer:nth-child(3)", self.says("doesn’t give a price per kWh", "aucun prix du kWh"));
         assert_eq!(self.prices(), [72_560, 93_840, 9_600, 54_600]);
         assert!(!browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser")));
-        browser.awaits(".offer:first-child", self.says("The lowest price", "Le prix le plus bas"));
+        browser.awaits(".offer:first-child", self.says("Lowest price", "Le prix le plus bas"));
     }
 
     fn publish(&self) {
@@ -226,7 +226,7 @@ impl Visit {
         browser.go(home.as_str().unwrap());
         self.step("a[href$='public=yes']", "wish-publish");
         self.step(SUBMIT, "wish-public");
-        browser.awaits(".note", self.says("The market sees your internet address", "votre adresse internet"));
+        browser.awaits(".note", self.says("The market sees your IP address", "votre adresse IP"));
         assert_eq!(browser.texts(".record mark").len(), 3);
         self.step("[value=send]", "offers-published");
         assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
@@ -246,7 +246,7 @@ impl Visit {
         browser.fill("[name$=phone]", "06 39 98 12 34");
         self.step("form[action*=again] button", "offer-choose");
         assert_eq!(browser.texts(".record mark"), ["Ana Martin", "06 39 98 12 34"]);
-        browser.awaits("main", self.says("changes that you make later", "changements que vous ferez"));
+        browser.awaits("main", self.says("also get any changes you make", "changements que vous ferez"));
         assert!(lumen.reads(NAME, "Ana").is_err());
         browser.follow("form[action*=choose] button");
         lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
@@ -283,7 +283,7 @@ impl Visit {
         self.brise.stop();
         let browser = &self.browser;
         assert_eq!(self.prices(), [200, 300, 100]);
-        browser.awaits(".offer:first-child", self.says("The lowest price", "Le prix le plus bas"));
+        browser.awaits(".offer:first-child", self.says("Lowest price", "Le prix le plus bas"));
         self.step(".offer:nth-child(2) a[href*=choose]", "offer-delicate");
         browser.awaits(".asked", self.says("requires your income", "exige vos revenus"));
         assert_eq!(browser.run("return document.forms.choose.checkValidity()"), json!(false));

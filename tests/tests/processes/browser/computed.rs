@@ -25,7 +25,7 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
             browser.run("return location.origin").as_str().unwrap().to_owned()
         });
         let (adult, unproven) =
-            if browser.habits.french { ("18 ans ou plus", "sans preuve") } else { ("Over 18", "not proven") };
+            if browser.habits.french { ("18 ans ou plus", "sans preuve") } else { ("18 or over", "not proven") };
 
         browser.go(&format!("{counter}/companies/Ana"));
         browser.follow("a[href$='/ask']");

@@ -33,7 +33,7 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         for (place, answer) in ["own", "leisure", "leave"].into_iter().enumerate() {
             browser.click(&format!("#payee{place} option[value={answer}]"));
         }
-        step("form.stack button", said("3 answers", "3 réponses"));
+        step("form.stack button", said("3 choices", "3 choix"));
         assert_eq!(whats(), ["leave", "category", "own"]);
 
         let found = ana.items("search zorval --kind transaction");
@@ -46,8 +46,8 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         browser.follow("a[href^='/correct?']");
         browser.fill("#name", "Club Zoé");
         step("#name + button", said("is now called Club Zoé", "s’appelle désormais Club Zoé"));
-        step("button[name=contract]", said("Club Zoé is no contract", "n’est pas un contrat"));
-        step("button[name=company]", said("off your list", "n’est plus sur votre liste"));
+        step("button[name=contract]", said("Club Zoé isn’t a contract", "n’est pas un contrat"));
+        step("button[name=company]", said("removed from your list", "n’est plus sur votre liste"));
         browser.look("correct");
         step("button[name=company]", said("is on your list", "est sur votre liste"));
 

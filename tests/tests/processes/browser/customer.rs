@@ -77,13 +77,13 @@ impl Story {
         browser.click("option[value=DeliveryOfGoods]");
         browser.fill("#reason", "To bring you your wine.");
         browser.follow(SEND);
-        self.awaits("#said", "at least one thing", "au moins une information");
+        self.awaits("#said", "at least one detail", "au moins une information");
         for answer in ["#name_needed", "#address_needed", "#phone_optional"] {
             browser.click(answer);
         }
         browser.look("customer-ask");
         browser.follow(SEND);
-        self.awaits("#asked", "No answer yet", "Pas encore de réponse");
+        self.awaits("#asked", "No response yet", "Pas encore de réponse");
 
         browser.go(&self.home);
         browser.awaits(".needs", "Cave");
@@ -91,7 +91,7 @@ impl Story {
         assert!(self.shows("To bring you your wine."), "what was typed outlasts a mistake");
         browser.follow("button.counts");
         browser.go(&self.customer);
-        self.awaits("h1", "lends you 2 things", "vous prête 2 informations");
+        self.awaits("h1", "is lending you 2 details", "vous prête 2 informations");
     }
 
     fn look_once(&self) {
@@ -125,7 +125,7 @@ impl Story {
         let total = if browser.habits.french { "42,50" } else { "42.50" };
         for (total, english, french) in [
             ("a lot", "as a number", "en chiffres"),
-            (total, "has invoice 2027/014", "a reçu la facture 2027/014"),
+            (total, "has received invoice 2027/014", "a reçu la facture 2027/014"),
             ("1", "already have", "déjà une facture"),
         ] {
             browser.go(&format!("{}/invoice", self.customer));
@@ -175,7 +175,7 @@ impl Story {
         browser.follow(SEND);
         browser.go(&self.customer);
         self.awaits("#lent", "Direct marketing", "Prospection directe");
-        self.awaits("#requests", "Tell me what you have", "Ana");
+        self.awaits("#requests", "Tell me what data you hold", "Ana");
     }
 
     fn ask_all_and_withdraw(&self) {
@@ -187,12 +187,12 @@ impl Story {
             browser.follow(SEND);
         };
         count("#address_needed");
-        self.awaits("h1", "nobody to ask", "personne à qui");
+        self.awaits("h1", "no one to ask", "personne à qui");
         count("#birthday_optional");
         self.awaits("h1", "Ask one customer", "à un client");
         browser.look("ask-all-confirm");
         browser.follow("button[value=send]");
-        self.awaits("#round", "One customer was asked", "est partie à un client");
+        self.awaits("#round", "One customer was asked", "a été envoyée à un client");
         browser.look("ask-all");
         browser.go(&self.customer);
         browser.look("customer");
@@ -214,7 +214,9 @@ impl Story {
         until("the report arrives", 60, || !self.ana.items("breaches").is_empty());
 
         browser.go("/shop/domain");
-        for (site, english, french) in [("no site", "is not", "no site"), ("cave.localhost", "no answer", "répondu")] {
+        for (site, english, french) in
+            [("no site", "isn't a website name", "no site"), ("cave.localhost", "didn’t respond", "répondu")]
+        {
             browser.fill("#site", site);
             browser.follow("main .actions button");
             self.awaits("#said", english, french);
@@ -230,7 +232,7 @@ impl Story {
         browser.go(&format!("{}/take-back?from=Cave", self.home));
         browser.follow(super::BUTTON);
         browser.go(&self.customer);
-        self.awaits("#ended", "has dropped the copy", "n’en a plus de copie");
+        self.awaits("#ended", "has removed the copy", "n’en a plus de copie");
         browser.look("customer-taken-back");
         browser.follow("a[href$='/end']");
         browser.look("customer-end");

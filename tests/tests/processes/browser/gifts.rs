@@ -24,7 +24,7 @@ fn a_gift_is_refused_and_then_accepted_from_today() {
     browser.awaits("main", "Planted");
     browser.look("gift-question");
     browser.follow("button[value=no]");
-    browser.awaits(".said", "stays apart");
+    browser.awaits(".said", "will be kept separate");
     assert!(!browser.texts("main").concat().contains("shop gave you 2 records"));
     browser.go("/insights");
     browser.awaits("main", "You spent €329.99 in March 2024");

@@ -31,11 +31,11 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     browser.fill("#email", "privacy@skoda.example");
     step("main button", "Your letter to Škoda", "letter");
     step("form.stack button", "ready for you to send", "letter-sent");
-    step("[value=sent]", "must answer by", "request");
+    step("[value=sent]", "must reply by", "request");
     ana.does("rights sent r- --on 2024-01-31");
     go("/requests");
     browser.look("requests");
-    step(".ledger a", "should have answered", "request-overdue");
+    step(".ledger a", "should have replied", "request-overdue");
     step("a[href$=reminder]", "Remind Škoda?", "request-late");
     browser.follow("form.stack button");
     browser.follow("[value=sent]");
@@ -67,7 +67,7 @@ fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
     browser.go(&link);
     go("/insights/SFR");
     step("a[href*=cancel]", "What kind of contract", "cancel-kind");
-    step("main button", "End your contract", "cancel-rule");
+    step("main button", "Cancel your contract", "cancel-rule");
     browser.fill("#number", "77-1");
     browser.fill("#email", "clients@sfr.example");
     step("form.part button", "Your letter to SFR", "cancel-letter");

@@ -171,12 +171,12 @@ impl Visit {
     fn company_is_away(&mut self) {
         self.shop.stop();
         let browser = &self.browser;
-        browser.awaits(".ledger", self.says("Can’t be reached", "Injoignable"));
+        browser.awaits(".ledger", self.says("Unreachable", "Injoignable"));
         browser.look("companies-away");
         browser.follow(".ledger a");
         browser.follow("a[href$=name]");
         browser.follow(BUTTON);
-        browser.awaits(".ahead", self.says("may read its copy until", "peut lire sa copie jusqu’au"));
+        browser.awaits(".ahead", self.says("may be able to read its copy until", "peut lire sa copie jusqu’au"));
         browser.look("taken-back-late");
         self.shop.start();
         self.desktop.node.does("sync");

@@ -53,10 +53,10 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     allod_tests::process::until("it is given up", 300, || ana.items("collect list")[0]["waiting"][0].is_object());
     browser.go(ana.does("open")["url"].as_str().unwrap());
     browser.go("/import");
-    browser.awaits("#folders", "because it would have become too much data");
+    browser.awaits("#folders", "because it would have produced too much data");
     browser.look("import-given-up");
     browser.follow("button[name=file]");
-    browser.awaits("main", "once more");
+    browser.awaits("main", "Allod will try reading");
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         step("a[href$=same]", "Salle Ourcq", "company-same");
         step(".ledger a", said("nobody has checked this", "personne ne"), "company-merge");
         assert_eq!(ana.refused("companies show Ondelle").exit, 2, "looking joins nothing");
-        step("main form button", said("You joined", "Vous avez réuni"), "company-merged");
+        step("main form button", said("You merged", "Vous avez réuni"), "company-merged");
         assert_eq!(ana.does("companies show Ondelle")["peer"], "Ondelle");
         browser.follow("form[action*=reset] button");
         assert_eq!(ana.refused("companies show Ondelle").exit, 2);

@@ -65,7 +65,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.awaits(".ledger", "<b>Green</b>");
         browser.look("wishes");
         browser.follow(".ledger a");
-        browser.awaits("main", said("nobody has proven", "personne ne les a prouvées"));
+        browser.awaits("main", said("haven’t been proven", "personne ne les a prouvées"));
         browser.look("wish");
         browser.click("#reuse [type=radio]");
         browser.follow("#reuse button");
@@ -76,7 +76,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#terms");
         browser.follow("#answer .actions button");
         browser.awaits("main", said("ana has it", "ana l’a reçue"));
-        browser.awaits(".record", said("Only the person who wrote", "Seulement la personne"));
+        browser.awaits(".record", said("Only the person who made", "Seulement la personne"));
 
         let offers = eventually("three offers", 30, || {
             Some(ana.items(&format!("offer list {mine}"))).filter(|all| all.len() == 3)

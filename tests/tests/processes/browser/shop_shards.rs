@@ -49,7 +49,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     for screen in ["data", "data?q=42", "customer-list"] {
         browser.go(&format!("/{screen}"));
         browser.follow("a[href^='/shard/1/']");
-        browser.awaits("main", "of group 1");
+        browser.awaits("main", "for group 1");
     }
     browser.look("shards-list");
 
@@ -80,7 +80,7 @@ fn while_the_second_is_down(browser: &Browser, his: &str) {
         browser.awaits("#missing", says("shard 1", "partition 1"));
         browser.look(&format!("shards-down-{name}"));
     }
-    browser.awaits("h1", says("Not everything", "Tout ne peut pas"));
+    browser.awaits("h1", says("Some information can’t be shown", "Tout ne peut pas"));
     browser.go(his);
     browser.awaits("[role=alert]", says("shard 1", "partition 1"));
     browser.look("shards-down-customer");
@@ -89,6 +89,6 @@ fn while_the_second_is_down(browser: &Browser, his: &str) {
     browser.fill("#text", "A laptop was stolen.");
     browser.follow(BUTTON);
     browser.follow("[value=send]");
-    browser.awaits("h1", says("not been told", "pas encore prévenus"));
+    browser.awaits("h1", says("haven’t been told", "pas encore prévenus"));
     browser.look("shards-down-leak");
 }

@@ -191,7 +191,7 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
     first.does("store restored --yes");
     first.start();
     assert_eq!(first.gateway.call(&key, "GET /v1/feed", Value::Null).status, 401, "the key waits for the review");
-    assert!(first.types("keys").to_string().contains("is off, since"));
+    assert!(first.types("keys").to_string().contains("is turned off, because"));
     first.does(&format!("review --approve {}", text(&first.does("review")["keys"][0]["key"])));
 
     let again = without(json!([1]), &first.gateway, &key, &format!("/v1/feed?after={cursor}"));

@@ -90,6 +90,6 @@ fn the_list_begins_with_who_writes_most_and_who_is_no_longer_used() {
     let ads = mbox(&["news@brantome.example"; 12], 1).replace("Subject: Votre facture", "List-Id: a\nSubject: Soldes");
     ana.does(&format!("import {}", put(&world, "inbox", &ads)));
     let page = Http::entering(ana.does("open")["url"].as_str().unwrap()).get("/companies").body;
-    has(&page, &["12 of its mails", "who=Brantome&amp;right=object", "March 2022", "who=Zorval&amp;right=erase"]);
+    has(&page, &["12 of its emails", "who=Brantome&amp;right=object", "March 2022", "who=Zorval&amp;right=erase"]);
     assert!(!page.contains("who=Quinel"));
 }

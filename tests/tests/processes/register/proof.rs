@@ -61,17 +61,17 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
     ana.does("grant shop contact/me/phone --purpose delivery --yes");
     ana.does("revoke shop --yes");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
-    has(&page.get("/").body, &["You lend nothing."]);
+    has(&page.get("/").body, &["You aren’t lending anything."]);
     has(&page.get("/data").body, &["3 companies have some of it"]);
     has(&page.get("/data?q=example").body, &["2 companies have this"]);
 
     ana.does("set 'contact/me/street=8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
     for who in ["Ondelle", "Perrin"] {
         let shown = page.get(&format!("/companies/{who}")).body;
-        has(&shown, &["23 rue du Moulin", "You have changed it since"]);
+        has(&shown, &["23 rue du Moulin", "You’ve changed it since"]);
         assert!(!shown.contains("Glycines") && !shown.contains("Lyon"), "{shown}");
     }
-    has(&page.get("/data/contact/me").body, &["may have a former one"]);
+    has(&page.get("/data/contact/me").body, &["may have an old one"]);
     page.submit("/companies", "/companies/Ondelle/note", "what=address&since=2024-01-15T12:00:00.000Z");
     has(&page.get("/companies/Ondelle").body, &["<mark><bdi>23 rue du Moulin"]);
 }
@@ -103,7 +103,7 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     assert_eq!(proposed(), ["privacy@sonora.example"]);
     has(&String::from_utf8_lossy(&ana.types("companies show Livrix").stdout), &["allod set contact/me/country="]);
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
-    has(&page.get("/companies/Livrix").body, &["The country where you live"]);
+    has(&page.get("/companies/Livrix").body, &["The country you live in"]);
     page.submit("/companies", "/companies/Livrix/country", "country=France");
     assert_eq!(proposed(), ["privacy@livrix.fr", "privacy@sonora.example"]);
     assert_eq!(names(&ana, "companies").len(), 5);
@@ -118,5 +118,5 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     ana.does("companies add Sonora --email privacy@sonora.example");
     assert_eq!(cancel().exit, 2, "it was confirmed for questions about data");
     ana.does("companies add Sonora --contract-email privacy@sonora.example");
-    has(&cancel().good().stderr, &["may not end a contract"]);
+    has(&cancel().good().stderr, &["may not cancel a contract"]);
 }
