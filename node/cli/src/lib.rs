@@ -32,7 +32,7 @@ macro_rules! commands {
 /// Makes a [`terminal::Row`] of `column => value`. Each value is written as its [`terminal::row::Cell`] says.
 macro_rules! row {
     ($($column:expr => $value:expr),+ $(,)?) => {
-        vec![$(($column, $crate::terminal::row::Cell::to_cell(&$value))),+]
+        Vec::from([$(($column, $crate::terminal::row::Cell::to_cell(&$value))),+])
     };
 }
 

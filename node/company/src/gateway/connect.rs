@@ -53,7 +53,7 @@ fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
 
 pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> Reply<PairingJson> {
     let view = look(&api, &id).await?;
-    let Some(seen) = seen.map(Into::into) else { return unnamed(view) };
+    let Some(seen) = seen else { return unnamed(view) };
     match timeout(LONG_POLL, api.run(command::AwaitPairing { id: view.id, seen })).await {
         Ok(answer) => unnamed(answer?.0),
         Err(_) => unnamed(look(&api, &id).await?),
