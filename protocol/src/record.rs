@@ -7,6 +7,7 @@ pub mod answers;
 pub mod files;
 pub(crate) mod identities;
 pub(crate) mod import_digests;
+pub mod labels;
 pub(crate) mod packing;
 pub(crate) mod writing;
 

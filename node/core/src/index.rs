@@ -152,6 +152,12 @@ impl Index {
         self.record(record).map_or(Json::Object(Default::default()), |record| record.json(|_| true))
     }
 
+    /// Whether any record of this kind has this field.
+    #[must_use]
+    pub fn has_field(&self, kind: &str, field: &str) -> bool {
+        self.of_kind(kind).any(|record| record.fields().any(|one| one.name == field.as_bytes()))
+    }
+
     /// Each kind with how many records it has.
     #[must_use]
     pub fn kinds(&self) -> Vec<(String, u64)> {

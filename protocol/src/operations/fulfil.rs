@@ -27,7 +27,7 @@ use crate::{
     },
     operations::customer_list,
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
-    record::{self, SOURCE_TYPED},
+    record::{self, SOURCE_TYPED, labels::Labels},
     sharing::{give_back, grant::Grant, systems::System},
     step::{
         command::{Gone, Whose},
@@ -101,7 +101,7 @@ impl Plan {
                 plan.correct(&own, items, keep);
             }
             right => {
-                let is_access = right == Right::Access;
+                let (is_access, labels) = (right == Right::Access, Labels::of(tx)?);
                 for mut one in own {
                     if !is_access {
                         one.drop_conclusions();
@@ -112,6 +112,7 @@ impl Plan {
                         plan.enclose(holdings::former(tx, peer, &one)?);
                     }
                     one.fields.push((FieldName::id(), Value::text(one.record.id.as_str())));
+                    labels.enclose(&one.record.kind, &mut one.fields);
                     let pseudonym = peer.pseudonym(&one.record);
                     plan.give.extend(one.items(Some(pseudonym)));
                 }

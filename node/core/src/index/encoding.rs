@@ -70,7 +70,7 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     into.extend(record.giver.iter().flat_map(RelationshipId::as_bytes));
     put_text(record.id, into);
     let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
-    let is_given = record.id.starts_with(ID_PREFIX);
+    let (is_given, mut has_start) = (record.id.starts_with(ID_PREFIX), false);
     for field in record.fields.iter().filter(|field| field.value.kind_of() != Type::Bytes) {
         let text = match &*field.value {
             Value::Scalar(Scalar::Text(text)) => text,
@@ -85,7 +85,9 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
         if is_charged && !has_room {
             continue;
         }
-        if field.name == "date" {
+        let is_start = field.name == "from" && field.value.kind_of() == Type::Instant;
+        has_start |= is_start;
+        if is_start || field.name == "date" && !has_start {
             into[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
         }
         if let Some(better) = NAMES[..best_name].iter().position(|name| *name == field.name) {
@@ -163,7 +165,7 @@ impl<'a> Record<'a> {
         self.0
     }
 
-    /// A number that grows with the field `date`, and is 0 without one.
+    /// A number that grows with the time in `from`, or else with `date`. It is 0 without either.
     pub(super) fn day(self) -> u64 {
         self.0[DAY_AT..].first_chunk().map_or(0, |day| u64::from_le_bytes(*day))
     }

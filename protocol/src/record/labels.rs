@@ -1,0 +1,45 @@
+//! The spelling of fields that no schema knows, such as "Vin préféré" for `vin_prefere`.
+//!
+//! A field's name is ASCII. Its label is only shown, and decides nothing.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::FIELDS_PER_RECORD_MAX,
+        path::{FieldName, Kind},
+        value::{Scalar, Value},
+    },
+    step::{store::StoreResult, table::Key, tx::Tx},
+};
+
+/// The field in which a record of an answer lists the labels of its other fields.
+pub const THEIR_LABELS: &str = "their_labels";
+
+/// The one row with all labels of a home.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Labels(pub BTreeMap<(Kind, FieldName), String>);
+
+impl Coded for Labels {}
+
+impl Labels {
+    /// The name of the row.
+    pub const ROW: &'static str = "records.labels";
+
+    pub(crate) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Key::meta(Self::ROW))?.unwrap_or_default())
+    }
+
+    /// Adds the labels of these fields, and of no others, if the record has room for them.
+    pub(crate) fn enclose(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
+        let labels = fields.iter().filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())));
+        let labels: Vec<Scalar> = labels.cloned().map(Scalar::Text).collect();
+        let is_free = fields.iter().all(|(name, _)| name.as_str() != THEIR_LABELS);
+        if !labels.is_empty() && is_free && fields.len() < FIELDS_PER_RECORD_MAX {
+            fields.push((FieldName::known(THEIR_LABELS), Value::List(labels)));
+        }
+    }
+}
