@@ -153,6 +153,7 @@ mod contract {
             "post /v1/documents/{id}/paid",
             "post /v1/waiting-documents/accept",
             "get /v1/answers",
+            "get /v1/labels",
             "get /v1/kinds",
             "get /v1/kinds/{kind}",
             "get /v1/doctor",

@@ -228,6 +228,8 @@ json_structs! {
     pub struct ListColumnJson {
         /// The field that it becomes, which `number` takes.
         column: String,
+        /// Its heading in the file.
+        title?: Option<String>,
         examples: Vec<String>,
     }
 }

@@ -73,6 +73,9 @@ operations! {
         after: Option<usize>,
     } -> Items<FoundJson>;
 
+    /// How the user spells the fields that no schema knows.
+    GET "/v1/labels" ListLabels -> Items<LabelJson>;
+
     /// Each kind with how many records it has.
     GET "/v1/kinds" ListKinds -> Items<KindJson>;
 
@@ -106,6 +109,8 @@ json_structs! {
         /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
         /// `FIELD.concluded`.
         concluded?: Option<String>,
+        /// The field's name with its accents and signs, for screens. Any other text is ignored.
+        label?: Option<String>,
     }
 }
 
@@ -220,6 +225,13 @@ json_structs! {
         source: String,
         /// Who lends it.
         peer?: Option<String>,
+    }
+
+    /// The label of a field.
+    pub struct LabelJson {
+        kind: String,
+        field: String,
+        label: String,
     }
 
     /// A kind, and how many records it has.

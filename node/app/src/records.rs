@@ -1,4 +1,5 @@
 //! Records and their fields: writing, reading and removing them.
 
+pub mod labels;
 pub mod routes;
 pub mod sender;

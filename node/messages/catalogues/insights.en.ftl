@@ -43,6 +43,7 @@ insights-none-then = There’s nothing for these dates.
 insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It hasn’t found any yet.
 insights-empty = Import a file from your bank or electricity supplier to see where your money goes, what’s due to renew and which prices went up.
 insights-no-readings = There are no meter readings yet. You can download them from your supplier’s website.
+insights-each-reading = See individual readings ({ $kind })
 
 ## Spending
 

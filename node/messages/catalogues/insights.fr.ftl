@@ -43,6 +43,7 @@ insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
 insights-empty = Importez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
 insights-no-readings = Il n’y a pas encore de relevés de compteur. Vous pouvez les télécharger sur le site de votre fournisseur.
+insights-each-reading = Voir le détail des relevés ({ $kind })
 
 ## Spending
 

@@ -145,6 +145,15 @@ page-label-followed_offers-categories = Categories
 page-label-quote-name = Name
 page-label-quote-open_until = Valid until
 page-kind-company_log = Connection history
+page-label-former_value-of = Detail
+page-label-former_value-value = Previous value
+page-label-former_value-since = Recorded
+page-label-lent_copy-copy_of = Copy of
+page-label-lent_copy-lent_for = Lent for
+page-label-company_log-known_as = The company’s name for you
+page-label-company_log-calls_itself = The name you gave
+page-label-company_log-addresses = Network addresses
+page-label-company_log-lines = Log
 page-answer-lent = (lent copies)
 page-answer-records = { $count ->
     [one] one record

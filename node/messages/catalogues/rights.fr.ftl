@@ -145,6 +145,15 @@ page-label-followed_offers-categories = Catégories
 page-label-quote-name = Nom
 page-label-quote-open_until = Valable jusqu’au
 page-kind-company_log = Historique de la relation
+page-label-former_value-of = Information
+page-label-former_value-value = Ancienne valeur
+page-label-former_value-since = Enregistrée le
+page-label-lent_copy-copy_of = Copie de
+page-label-lent_copy-lent_for = Prêté pour
+page-label-company_log-known_as = Votre nom pour l’entreprise
+page-label-company_log-calls_itself = Le nom que vous avez donné
+page-label-company_log-addresses = Adresses réseau
+page-label-company_log-lines = Journal
 page-answer-lent = (copies prêtées)
 page-answer-records = { $count ->
     [one] { $count } fiche

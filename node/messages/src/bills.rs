@@ -210,33 +210,16 @@ pub fn id_of(document: &str) -> &str {
 pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)> {
     let of = DOCUMENT_FIELDS.into_iter().find(|(known, _)| *known == name).map(|(_, of)| of);
     let written = match of {
-        Some(Type::Decimal) if !typed.trim().is_empty() => amount(typed, lang)?,
+        Some(Type::Decimal) if !typed.trim().is_empty() => typed::amount(typed, lang)?,
         _ => of.and_then(|of| typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
     };
     Some((name.to_owned(), written))
 }
 
-/// Reads an amount as a bill prints it. In another language's form, three digits after a mark would be ambiguous.
-fn amount(typed: &str, lang: Lang) -> Option<String> {
-    let typed = typed.trim();
-    let (sign, rest) = typed.strip_prefix(['-', '\u{2212}']).map_or(("", typed), |rest| ("-", rest));
-    let is_code = |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
-    let rest = rest.rsplit_once(char::is_whitespace).filter(|(_, last)| is_code(last)).map_or(rest, |(rest, _)| rest);
-    let number =
-        format!("{sign}{}", rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter)));
-    typed::written(Type::Decimal, &number, lang).or_else(|| {
-        let french = match number.rsplit_once(['.', ',']) {
-            Some((whole, cents)) if cents.len() <= 2 => format!("{},{cents}", whole.replace(['.', ','], " ")),
-            Some(_) => return None,
-            None => number.clone(),
-        };
-        typed::written(Type::Decimal, &french, Lang::French)
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::typed::amount;
 
     #[test]
     fn an_amount_is_read_in_each_usual_form_and_never_guessed() {

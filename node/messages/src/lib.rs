@@ -3,7 +3,7 @@
 //! Each language has a built-in Fluent catalogue. A refusal has two lines. Its message says what happened, and its
 //! attribute `try` says what to type next. Text facts are stripped of everything that could move a terminal's cursor or
 //! reverse its text. The French no-break spaces before `: ; ! ?` and inside « » are inserted here, so that nobody has
-//! to type them.
+//! to type them, and `de` and `que` are elided before an argument.
 //!
 //! A feature's module has the wording that several interfaces share.
 //!
@@ -31,6 +31,7 @@ pub mod corrections;
 mod currency;
 pub mod customers;
 pub mod doctor;
+mod elision;
 pub mod failure;
 pub mod imports;
 pub mod insights;
@@ -108,7 +109,7 @@ impl Messages {
             Lang::English => bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::English))),
             Lang::French => {
                 bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::French)));
-                bundle.set_transform(Some(french_spaces));
+                bundle.set_transform(Some(|text| elision::mark(french_spaces(text))));
             }
         }
         bundle
@@ -190,7 +191,7 @@ impl Messages {
             };
             arguments.set(name.clone(), value);
         }
-        Some(self.bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned())
+        Some(elision::apply(&self.bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new())))
     }
 
     /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for a terminal.

@@ -9,7 +9,7 @@ use crate::{locale::Locale, plain, things};
 /// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
     let one = |name: &str| things::value_named(locale, fields, name);
-    let amount = match text_in(fields, "amount").parse() {
+    let amount = match text_in(fields, "amount").parse().or_else(|_| text_in(fields, "total").parse()) {
         Ok(amount) if fields.get("unit").is_none() => locale.money(amount, &one("currency")),
         _ if fields.get("amount").is_none() => String::new(),
         _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned(),
@@ -39,6 +39,7 @@ pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
     let ((kind, id, _), name) = (things::parts(record), name_in(fields));
     let title = match (kind, name.as_str()) {
         ("contact", name) if !name.is_empty() => name.to_owned(),
+        (_, name) if things::is_generated(id) => format!("{} {name}", things::kind_label(locale, kind)),
         (_, name) => format!("{} {id} {name}", things::kind_label(locale, kind)),
     };
     things::shortened(&plain(title.trim()))

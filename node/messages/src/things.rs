@@ -2,17 +2,19 @@
 //!
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
-use allod_api::{FieldJson, Text};
+use allod_api::{FieldJson, LabelJson, Text};
+use allod_formats::import::field_name;
 use allod_protocol::{
-    exchanges::rights::CONCLUDED,
+    exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
         market::ComputedAnswer,
         path::{FieldName, Kind, Selector},
         schema::Schema,
-        value::Type,
+        value::{Date, Type},
     },
     operations::customer_list::NUMBER,
-    sharing::summary::Summary,
+    record::labels::THEIR_LABELS,
+    sharing::{gift::ID_PREFIX, summary::Summary},
 };
 use itertools::Itertools;
 use maud::Markup;
@@ -31,6 +33,7 @@ pub const ME: &str = "contact/me";
 pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
 /// The fields of an address, in the order in which they are written.
 const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
+const LABEL_MAX_CHARS: usize = 80;
 
 /// A field, or a group of fields that people see as one, such as an address.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,6 +70,13 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
     Schema::of(&Kind::parse(kind).ok()?)
 }
 
+/// The type that a schema gives the field at this path.
+#[must_use]
+pub fn type_at(path: &str) -> Option<Type> {
+    let (kind, _, field) = parts(path);
+    schema(kind)?.type_of(&FieldName::parse(field).ok()?)
+}
+
 /// Returns a field's label from its schema, or else from its name. `phone_2` is the second phone.
 #[must_use]
 pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
@@ -91,7 +101,30 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         Some(label) => format!("{label} {number}"),
         None if field == "their_id" => locale.text("page-answer-their-id"),
         None if field == NUMBER => locale.text("customer-list-number"),
-        None => as_words(field),
+        None if field == THEIR_LABELS => locale.text("page-their-labels"),
+        None => match (locale.labels.get(&(kind.to_owned(), field.to_owned())), field.strip_suffix(".label")) {
+            (Some(label), _) => capitalised(label),
+            (None, Some(of)) => locale.text(msg!("page-thing-type", thing = field_label(locale, kind, of))),
+            (None, None) => as_words(field),
+        },
+    }
+}
+
+/// Whether a label is a field's name with the accents or signs that a name can't have. No other label is shown, so
+/// that one field can't be passed off as another.
+#[must_use]
+pub fn is_spelling_of(label: &str, field: &str) -> bool {
+    let says_more = label.contains(|letter: char| !letter.is_ascii_alphanumeric() && !" _.".contains(letter));
+    says_more && label.chars().count() <= LABEL_MAX_CHARS && plain(label) == label && field_name(label) == field
+}
+
+/// Uses the labels that a company sent with these fields, for the rest of the current locale's scope.
+pub fn use_their_labels(fields: &[FieldJson]) {
+    for list in fields.iter().filter(|field| parts(&field.path).2 == THEIR_LABELS) {
+        let kind = parts(&list.path).0;
+        let labels = list.value.as_array().into_iter().flatten().filter_map(Value::as_str);
+        let labels = labels.map(|label| LabelJson { kind: kind.into(), field: field_name(label), label: label.into() });
+        Locale::add_labels(labels.filter(|one| is_spelling_of(&one.label, &one.field)).collect());
     }
 }
 
@@ -116,16 +149,26 @@ pub fn kind_label(locale: &Locale, kind: &str) -> String {
     locale.find(&format!("page-kind-{kind}")).or_else(of_schema).unwrap_or_else(|| as_words(kind))
 }
 
-/// Turns `chloé-besson` into `Chloé Besson`. A given record's id means nothing, so its kind is used instead.
+/// Whether Allod made up this id, for a given record or from a digest. It means nothing to a person.
+#[must_use]
+pub fn is_generated(id: &str) -> bool {
+    let is_digest = |part: &str| part.len() >= 12 && part.bytes().all(|b| b.is_ascii_hexdigit());
+    id.starts_with(ID_PREFIX) || id.split('-').any(is_digest)
+}
+
+/// Turns `chloé-besson` into `Chloé Besson`. A record with a generated id is called by its kind.
 fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
-    if id.starts_with("given-") {
+    if is_generated(id) {
         return kind_label(locale, kind);
     }
     id.split('-').map(as_words).join(" ")
 }
 
 fn as_words(name: &str) -> String {
-    let words = name.replace(['_', '-', '.'], " ");
+    capitalised(&name.replace(['_', '-', '.'], " "))
+}
+
+fn capitalised(words: &str) -> String {
     let mut letters = words.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
@@ -167,6 +210,10 @@ pub fn theirs(locale: &Locale, label: &str) -> String {
 }
 
 pub(crate) fn in_sentence(label: &str) -> String {
+    // An abbreviation such as IBAN keeps its capitals.
+    if label.chars().nth(1).is_some_and(char::is_uppercase) {
+        return label.to_owned();
+    }
     let mut letters = label.chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
@@ -202,12 +249,25 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
     if let Some(answer) = ComputedAnswer::parse(path) {
         return answers::json_value(locale.lang(), answer, value);
     }
+    if let Some(worded) = value.as_str().and_then(|text| worded(locale, path, text)) {
+        return worded;
+    }
     match (Type::parse(of_type), value) {
-        (Some(Type::Date), Value::String(written)) => {
+        // A table's own column holds its dates as texts.
+        (Some(Type::Date | Type::Text), Value::String(written)) if Date::parse(written).is_some() => {
             written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
         }
-        (Some(Type::Decimal), _) if matches!(parts(path), ("transaction" | "document", _, "amount" | "balance")) => {
+        (Some(Type::Decimal), _)
+            if matches!(
+                parts(path),
+                ("transaction" | "document" | "order" | "account", _, "amount" | "balance" | "payable" | "fee")
+            ) =>
+        {
             money(locale, value)
+        }
+        // Other whole numbers may be years or references.
+        (Some(Type::Integer), _) if matches!(parts(path).2, "count" | "steps" | "bytes" | "quantity") => {
+            locale.amount(&read(locale, value))
         }
         (Some(Type::Decimal), written) => locale.amount(&read(locale, written)),
         (Some(Type::Instant), written) => match time(written) {
@@ -218,6 +278,23 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
             locale.text(msg!("page-file-size", kib = (base64.len() * 3 / 4).div_ceil(1024)))
         }
         _ => read(locale, value),
+    }
+}
+
+/// The words for a text that Allod wrote as a term, a path or a number.
+fn worded(locale: &Locale, path: &str, text: &str) -> Option<String> {
+    match parts(path) {
+        ("consumption", _, "commodity") | ("health", _, "measure") => {
+            locale.find(&format!("insights-group-{}", text.replace('_', "-")))
+        }
+        ("consumption", _, "direction" | "quality") => locale.find(&format!("page-reading-{}", text.replace(' ', "-"))),
+        ("document", _, "category") => locale.find(&format!("documents-category-{text}")),
+        ("invoice", _, "total") => Some(locale.money(text.parse().ok()?, "")),
+        (LENT_COPY, _, "lent_for") => locale.find(&format!("purpose-{text}")),
+        (LENT_COPY, _, "copy_of") if text == ME => Some(locale.text("page-about-me")),
+        (LENT_COPY, _, "copy_of") => Some(plain(&kind_label(locale, parts(text).0))),
+        (FORMER_VALUE, _, "of") => text.parse::<Selector>().is_ok().then(|| plain(&selector_label(locale, text))),
+        _ => None,
     }
 }
 
@@ -350,6 +427,14 @@ mod tests {
         assert_eq!(said, [("Address", "8 rue des Glycines, 69003 Lyon"), ("Phone", "06")]);
         assert_eq!(things[0].selectors.len(), 3);
         assert_eq!(gather(&locale, vec![("contact/me/city", Some(&city))])[0].label, "City");
+    }
+
+    #[test]
+    fn a_label_only_adds_accents_and_signs_to_its_own_field() {
+        assert!(is_spelling_of("Vin préféré", "vin_prefere") && is_spelling_of("N° d’étage", "n_d_etage"));
+        for label in ["Prénom", "Vin \u{202e}préféré", &format!("Vin préféré{}", "!".repeat(80))] {
+            assert!(!is_spelling_of(label, "vin_prefere"), "{label}");
+        }
     }
 
     #[test]

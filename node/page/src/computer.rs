@@ -181,6 +181,9 @@ impl Features for Computer {
                 Handover::Kind("transaction", records) if !context.is_company() => {
                     search::money(context, records).await?
                 }
+                Handover::Kind(kind, _) if !context.is_company() => {
+                    return insights::readings::instead_of_list(context, kind);
+                }
                 Handover::Export(ZIP_FORMAT) => settings::with_originals(context).await?,
                 _ => return Ok(()),
             };

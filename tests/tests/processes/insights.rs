@@ -95,10 +95,15 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         ("/insights/Ondelle", "You’ve paid Ondelle €527.76 since 2029"),
         ("/data?q=tesco", "£7.50, "),
         ("/insights/energy", "December600 kWh555 kWh"),
+        ("/insights/energy", "1 December 2030552 kWh2 December 20303 kWh"),
     ] {
         let screen = read(&mut page, path);
         assert!(screen.contains(text), "{text}: {screen}");
     }
+    assert!(page.get("/data/consumption").head.contains("location: /insights/energy"));
+    let readings = read(&mut page, "/data/consumption?skip=0");
+    let places = ["2 December, ", "1 December, ", "1 November"].map(|day| readings.find(day).expect(&readings));
+    assert!(places.is_sorted() && !readings.contains("2030-"), "{readings}");
 }
 
 #[test]

@@ -69,6 +69,7 @@ mod strangers;
 mod tables;
 mod taking_back;
 mod terms;
+mod typing;
 mod unread;
 mod unsubscribing;
 mod visits;

@@ -55,7 +55,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess(engine: Engine)
         ("thing/a/int=many", "invalid"),
         ("thing/a/x:integer=1.5", "invalid"),
         ("thing/a/x:date=2026-02-30", "invalid"),
-        ("transaction/t1/amount=12,50", "invalid"),
+        ("transaction/t1/amount=1,234,50", "invalid"),
         ("thing/a/x:list=[[1]]", "invalid"),
         ("thing/a/x:bytes=no Base64", "invalid"),
         ("thing/a/raw=no Base64", "invalid"),

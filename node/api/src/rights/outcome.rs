@@ -8,6 +8,7 @@ use allod_protocol::{
         self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome, Tally, Transfer,
     },
     model::path::Kind,
+    record::labels::THEIR_LABELS,
 };
 use serde_json::Value;
 
@@ -270,7 +271,9 @@ pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
     values.retain(|one| {
         let mut parts = one.path.splitn(3, '/');
         let (kind, field) = (parts.next().unwrap_or_default(), parts.nth(1).unwrap_or_default());
-        !is_annex(kind) && field != "their_id" && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
+        !is_annex(kind)
+            && !["their_id", THEIR_LABELS].contains(&field)
+            && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
     });
     values
 }

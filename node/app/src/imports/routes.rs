@@ -42,6 +42,7 @@ use super::{health, mailed::Mailed};
 use crate::{
     books, files,
     peers::loans,
+    records::labels,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{Whole, path, read_kind},
@@ -110,7 +111,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     if !has_mine {
         strip_origins(&mut records);
     }
-    if let Some(columns) = request.ask_number.then(|| number::columns(format, &records)).flatten() {
+    if let Some(columns) = request.ask_number.then(|| number::columns(format, &records, &notes.columns)).flatten() {
         return Ok(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() });
     }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
@@ -136,6 +137,10 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     };
     if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+    }
+    if let Some(kind) = kinds.first().filter(|_| !dry_run) {
+        let titles = notes.columns.into_iter().map(|(title, field)| (kind.clone(), field, title.trim().to_owned()));
+        labels::remember(&api, titles.collect()).await?;
     }
     let skipped = skipped.into_iter().map(skipped_json).chain(imported.skipped).collect();
     Ok(ImportedJson { table, skipped, numbered, other_papers, ..imported })
@@ -228,6 +233,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
         (all.import, all.next) = (page.import, page.next);
     }
+    labels::forget_unused(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
     books::forget(api).await;
     files::remove_unnamed(api).await?;

@@ -24,6 +24,7 @@ use allod_protocol::{
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
 
+use super::labels::{self, list_labels};
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{field_path, path, read_kind, read_purpose, record_path},
@@ -31,12 +32,12 @@ use crate::server::{
 };
 
 pub fn routes() -> Routes {
-    routes!("records", [set, fields, records, history, remove, export])
+    routes!("records", [set, fields, records, history, remove, export, list_labels])
 }
 
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
     let lang = language_of(&headers);
-    let (mut items, mut about) = (Vec::new(), Vec::new());
+    let (mut items, mut about, mut spelled) = (Vec::new(), Vec::new(), Vec::new());
     for mut item in request.items {
         items.extend(criteria(&api, &item).await?);
         if let Some(whom) = item.about.take() {
@@ -44,6 +45,10 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
             if item.value.is_none() && item.bytes.is_none() && item.r#type.is_none() {
                 continue;
             }
+        }
+        if let Some(label) = item.label.take() {
+            let FieldPath { record, field } = field_path(&item.path)?;
+            spelled.push((record.kind, field, label));
         }
         items.push(set_item(item, lang)?);
     }
@@ -53,6 +58,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
         api.run(NoOthers(written_about)).await?;
     }
     let (written, who) = api.run(command::Set { items, about }).await?;
+    labels::remember(&api, spelled).await?;
     Ok(WrittenJson { written: convert_all(written), told: told(who) })
 }
 
@@ -113,8 +119,8 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
         }
         None => {
             let as_json = [Type::List, Type::Map, Type::Bytes].map(|each| json::parse_input(each, &text).ok());
-            let in_words =
-                [Type::Date, Type::Integer, Type::Decimal, Type::Boolean].map(|each| typed::read(each, &text, lang));
+            let in_words = [Type::Date, Type::Instant, Type::Integer, Type::Decimal, Type::Boolean]
+                .map(|each| typed::read(each, &text, lang));
             let readings = as_json.into_iter().chain(in_words).flatten().collect();
             Ok(Input::Written { text, readings })
         }
@@ -183,6 +189,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     if let Some(after_removal) = api.host.hooks.after_removal {
         after_removal(&api, &kind).await?;
     }
+    labels::forget_unused(&api, Some(&kind)).await?;
     let backup_until = match api.host.hooks.backup_until {
         Some(backup_until) => backup_until(&api).await.map(Time),
         None => None,
@@ -205,6 +212,7 @@ mod tests {
         let reads_as = |path: &str, word: Option<&str>, value: serde_json::Value, expected: Type, lang| {
             let item = SetItemJson {
                 concluded: None,
+                label: None,
                 path: path.to_owned(),
                 r#type: word.map(str::to_owned),
                 value: Some(value),

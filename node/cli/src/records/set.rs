@@ -174,7 +174,15 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
         return Err(too_large(item, size_bytes));
     }
     let (path, r#type) = (item.path.clone(), item.explicit.map(|explicit| explicit.as_str().to_owned()));
-    Ok(SetItemJson { path, r#type, value, bytes, about: args.about.clone(), concluded: args.concluded.clone() })
+    Ok(SetItemJson {
+        path,
+        r#type,
+        value,
+        bytes,
+        about: args.about.clone(),
+        label: None,
+        concluded: args.concluded.clone(),
+    })
 }
 
 fn too_large(item: &Item, size_bytes: usize) -> CliError {

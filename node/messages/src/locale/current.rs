@@ -1,7 +1,8 @@
 //! The locale of the request that a task is answering, so that a screen need not pass it to each of its parts.
 
-use std::cell::RefCell;
+use std::{cell::RefCell, sync::Arc};
 
+use allod_api::LabelJson;
 use maud::{Markup, Render};
 
 use super::Locale;
@@ -20,6 +21,12 @@ impl Locale {
     /// The same for work that does not wait.
     pub fn sync_scope<T>(self, work: impl FnOnce() -> T) -> T {
         CURRENT.sync_scope(RefCell::new(self), work)
+    }
+
+    /// Uses these labels for the rest of the current scope.
+    pub fn add_labels(labels: Vec<LabelJson>) {
+        let labels = labels.into_iter().map(|one| ((one.kind, one.field), one.label));
+        CURRENT.with(|locale| Arc::make_mut(&mut locale.borrow_mut().labels).extend(labels));
     }
 
     /// Sets [`Self::of_person`] for the rest of the current scope.

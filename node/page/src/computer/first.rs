@@ -359,8 +359,10 @@ async fn details(context: PageContext) -> PageResult {
                 (step_heading(5, "page-first-details", "page-first-details-why"))
                 (field("name", "page-field-name", "text", "name", &name))
                 (address_fields([""; 3]))
+                (Field::country("page-field-country"))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
+                (Field::birthday("birthday"))
             }
             (submit_or("page-first-details-keep", "/", "page-later"))
         }))

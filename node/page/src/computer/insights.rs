@@ -6,6 +6,7 @@ pub(crate) mod chart;
 pub(crate) mod found;
 mod health;
 pub(crate) mod news;
+pub(crate) mod readings;
 mod spending;
 
 use allod_api::{
@@ -284,6 +285,8 @@ fn by_year(series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
 async fn energy(context: PageContext) -> PageResult {
     let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
     let measured = context.items(ListSums::new().of("energy")).await?;
+    let days = context.items(ListSums::new().of("energy").by(SumPeriod::Day)).await?;
+    let days = Series::by_group(&days);
     context.screen(Tab::Data, "page-kind-consumption").show(html! {
         (back("/insights", "insights-place"))
         @if measured.is_empty() {
@@ -294,9 +297,13 @@ async fn energy(context: PageContext) -> PageResult {
                 @let (title, line) = comparison(&locale(), meter)
                     .unwrap_or_else(|| (group_name(&locale(), series.group), say_text("insights-one-year")));
                 div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
+                @for days in days.iter().filter(|days| days.group == series.group && days.unit == series.unit) {
+                    section.part { (subheading("insights-health-by-day")) (readings::chart(days, SumPeriod::Day)) }
+                }
                 (two_years(series, meter))
             }
         }
+        (readings::lists(&context, "/insights/energy").await?)
         (too_many(skipped))
     })
 }
@@ -319,7 +326,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
         written: &written,
     };
     html! {
-        section.part { (chart.draw()) }
+        section.part { (subheading("insights-health-by-month")) (chart.draw()) }
         section.part {
             (subheading("insights-sources"))
             (ledger(&meter.sources, |one| html! {

@@ -36,6 +36,11 @@ impl<'f> Field<'f> {
         Self { kind: "date", ..Self::text(name, label, value) }
     }
 
+    /// An empty field for the user's birthday. It is typed, since a calendar would begin decades away.
+    pub fn birthday(name: &'f str) -> Self {
+        Self { complete: "bday", ..Self::text(name, hinted("page-field-birthday", "page-date-example"), "") }
+    }
+
     /// An empty field for the user's country.
     pub fn country(label: impl Phrase) -> Self {
         Self { complete: "country-name", ..Self::text("country", label, "") }

@@ -3,8 +3,9 @@
 //! All screens share one axum handler, because axum compiles a tower of services for each. The function takes a
 //! [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally [`FormData`].
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
+use allod_api::ListLabels;
 use axum::{
     Router,
     extract::{DefaultBodyLimit, RawPathParams},
@@ -13,7 +14,10 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Page, context::PageContext, form_data::FormData, frame::go, places::instead_for_a_company};
+use super::{Locale, Page, context::PageContext, form_data::FormData, frame::go, places::instead_for_a_company};
+
+/// A screen does without the labels if the node is too busy to give them.
+const LABELS_AWAITED: Duration = Duration::from_secs(1);
 
 type Erased = Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
 
@@ -92,6 +96,13 @@ fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
         }
         // `company_path` puts a space before some names.
         let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
-        screen(context, named.join("/"), sent)
+        with_labels(Arc::clone(&screen), context, named.join("/"), sent).boxed()
     })
+}
+
+async fn with_labels(screen: Erased, context: PageContext, named: String, sent: FormData) -> Response {
+    if let Some(Ok(labels)) = context.within(LABELS_AWAITED, context.try_call(ListLabels::new())).await {
+        Locale::add_labels(labels.items);
+    }
+    screen(context, named, sent).await
 }

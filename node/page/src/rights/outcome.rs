@@ -14,6 +14,7 @@ use allod_messages::{
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
     model::{limits::SELECTORS_MAX, path::Selector},
+    record::labels::THEIR_LABELS,
     step::command::PeerState,
     wire::body::NodeKind,
 };
@@ -135,7 +136,9 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
 }
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, PageError> {
-    context.items(ReadRightValues::new(id)).await
+    let values = context.items(ReadRightValues::new(id)).await?;
+    things::use_their_labels(&values);
+    Ok(values)
 }
 
 fn written(field: &FieldJson) -> String {
@@ -188,7 +191,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                         .map_or(kind, |of| parts(of.value.as_text()).0);
                     @let shown = fields.iter().filter(|one| {
                         !one.path.ends_with(CONCLUDED)
-                            && !["their_id", "copy_of", "lent_for"].contains(&parts(&one.path).2)
+                            && !["their_id", THEIR_LABELS, "copy_of", "lent_for"].contains(&parts(&one.path).2)
                     });
                     li {
                         div.row {
@@ -299,7 +302,8 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let (who, record) = (sent.one("who"), sent.one_or("record", ME));
     let peer = context.peer(who).await?;
     let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
-    fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| field.path.ends_with(end)));
+    things::use_their_labels(&fields);
+    fields.retain(|field| !["/their_id", THEIR_LABELS, CONCLUDED].iter().any(|end| field.path.ends_with(end)));
     let all = of_fields(&locale(), &fields);
     context.question(Tab::Companies, "right-rectify").show(html! {
         (back("/requests", "page-requests"))

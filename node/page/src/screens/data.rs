@@ -3,17 +3,19 @@
 use allod_api::{FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url};
 use allod_messages::{
     insights::figures::day_title,
+    letter_format::long_date,
     record_text::text_in,
     things::{self, ME, field_label, kind_label, of_fields, parts},
 };
-use allod_protocol::model::value::Type;
+use allod_protocol::{model::value::Type, record::labels::THEIR_LABELS};
 use futures::future::try_join_all;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
         Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes, Section, Select, Tab, bdi,
-        beside, company, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally,
+        beside, company, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally, time,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -146,28 +148,33 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
 
 /// A record's name in the list of its kind, and what stands beside it.
 fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
-    let value = |name: &str| things::value_named(&locale(), fields, name);
+    let value = |name: &str| {
+        let (of_type, value) = things::named(fields, name);
+        things::written(&locale(), &format!("{record}/{name}"), of_type, value)
+    };
     match day_title(&locale(), parts(record).0, |name| text_in(fields, name)) {
         Some(title) => (title, things::shortened(&value("source"))),
-        None => (name_of(record, value), beside(&locale(), fields)),
+        None => {
+            let (name, more) = (name_of(record, value), beside(&locale(), fields));
+            let more = more.split(", ").filter(|part| *part != name).join(", ");
+            (name, more)
+        }
     }
 }
 
 /// What a person would call a record.
 fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
-    const NAMES: [&str; 9] = [
-        "name",
-        "label",
-        "title",
-        "counterparty",
-        "description",
-        "document_type",
-        "given_name",
-        "organisation",
-        "item",
-    ];
-    let named = NAMES.into_iter().map(value_of).find(|name| !name.is_empty());
-    things::shortened(named.as_deref().unwrap_or_else(|| parts(record).1))
+    const NAMES: [&str; 6] = ["name", "label", "title", "counterparty", "description", "document_type"];
+    const LESSER: [&str; 2] = ["organisation", "item"];
+    /// These name a record only where its id can't.
+    const LAST: [&str; 8] = ["number", "file_name", "of", "copy_of", "value", "from", "date", "at"];
+    let (kind, id, _) = parts(record);
+    let first = |names: &[&str]| names.iter().map(|name| value_of(name)).find(|name| !name.is_empty());
+    let person = format!("{} {}", value_of("given_name"), value_of("family_name")).trim().to_owned();
+    let name = first(&NAMES).or(Some(person).filter(|name| !name.is_empty())).or_else(|| first(&LESSER));
+    let is_readable = !things::is_generated(id) && kind != "consumption";
+    let name = name.or_else(|| if is_readable { Some(id.to_owned()) } else { first(&LAST) });
+    things::shortened(&name.unwrap_or_else(|| kind_label(&locale(), kind)))
 }
 
 async fn record(context: PageContext, path: String) -> PageResult {
@@ -180,6 +187,9 @@ async fn record(context: PageContext, path: String) -> PageResult {
     } else {
         things::in_order(&context.items(ReadFields::new([&path])).await?)
     };
+    things::use_their_labels(&fields);
+    let lacks_birthday =
+        path == ME && !context.is_company() && fields.iter().all(|one| parts(&one.path).2 != "birthday");
     let lent = Lent::all(&context).await?;
     let following = lent.following();
     let others = if path == ME { context.page.features().other_holders(&context).await? } else { Vec::new() };
@@ -190,15 +200,20 @@ async fn record(context: PageContext, path: String) -> PageResult {
     } else {
         (format!("/data/{kind}"), kind_label(&locale(), kind))
     };
+    let (mut shown, mut technical) = (Vec::new(), Vec::new());
+    for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
+        let holders = holders_among(&others, &as_changed(field, versions));
+        let is_folded = is_technical(&field.path) && lent.holders(&field.path).is_empty();
+        let rows = if is_folded { &mut technical } else { &mut shown };
+        rows.push(one_field(&context, [&lent, &following], holders, place, field, versions));
+    }
     context.screen(Tab::Data, &title).show(html! {
         (back(up, up_name.render()))
         div.top { h1 { (bdi(&title)) } (paragraph("page-record-marked")) }
         (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
-        dl.record {
-            @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
-                @let holders = holders_among(&others, &as_changed(field, versions));
-                (one_field(&context, [&lent, &following], holders, place, field, versions))
-            }
+        dl.record { @for row in &shown { (row) } }
+        @if !technical.is_empty() {
+            (folded("page-technical", html! { dl.record { @for row in &technical { (row) } } }))
         }
         (context.pager(fields.len()))
         (context.section(Section::BelowFields(&path)).await?)
@@ -219,6 +234,12 @@ async fn record(context: PageContext, path: String) -> PageResult {
                 (submit("page-keep"))
             }))
         }
+        @if lacks_birthday {
+            (context.drawer("page-add-birthday", "/set", "page-keep", html! {
+                (hidden_field("path", format!("{ME}/birthday")))
+                (Field::birthday("value"))
+            }))
+        }
         @if path != ME && !fields.is_empty() {
             (link_line(Url::new("/remove").with("path", &path), "page-remove-record"))
         }
@@ -233,6 +254,37 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
     day_title(&locale(), parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
         name_of(record, |name| field(name).map(|field| things::value(&locale(), field)).unwrap_or_default())
     })
+}
+
+/// Whether a field holds ids or codes, which only programs read.
+fn is_technical(path: &str) -> bool {
+    matches!(
+        parts(path),
+        (_, _, "their_id" | "source_id" | "uid" | THEIR_LABELS)
+            | (
+                "document" | "waiting_document" | "answer_file",
+                _,
+                "original" | "media_type" | "guessed" | "paid_by" | "company" | "request"
+            )
+            | ("company_log", _, "addresses" | "lines")
+            | ("health", _, "offset" | "samples")
+            | ("event", _, "repeats")
+    )
+}
+
+/// A value as the reader would type it.
+fn editable(field: &FieldJson) -> String {
+    let locale = locale();
+    let is_word = |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
+    let is_of_words = things::type_at(&field.path) == Some(Type::List)
+        && field.value.as_array().is_some_and(|items| items.iter().all(is_word));
+    if is_of_words || [Type::Date, Type::Decimal, Type::Boolean].into_iter().any(|of| field.r#type == of) {
+        return things::value(&locale, field);
+    }
+    let moment = time(&field.value).filter(|_| field.r#type == Type::Instant);
+    let typed =
+        moment.and_then(|at| Some(format!("{}, {}", long_date(locale.local_date(at)?, lang()), locale.clock(at))));
+    typed.unwrap_or_else(|| stored(field))
 }
 
 /// A value as it is stored, and not as the reader would write it.
@@ -269,7 +321,7 @@ fn one_field(
     let (holders, told) = (lent.holders(path), Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)));
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
-    let written = stored(field);
+    let written = editable(field);
     let count = holders.len() + sure;
     let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
@@ -328,10 +380,7 @@ fn one_field(
                                 @if is_long {
                                     textarea id=(input) name="value" { (written) }
                                 } @else {
-                                    @let kind = if field.r#type == Type::Date { "date" } else { "text" };
-                                    @let is_localised = field.r#type == Type::Decimal || field.r#type == Type::Boolean;
-                                    input type=(kind) id=(input) name="value"
-                                        value=(if is_localised { &value } else { &written });
+                                    input type="text" id=(input) name="value" value=(written);
                                 }
                             }
                             (submit_or("page-save", Url::new("/remove").with("path", path), "page-remove"))

@@ -1,10 +1,13 @@
 //! Screens that add, change and remove the user's own values.
 
-use allod_api::{ErrorBody, ReadFields, RemovePath, SetFields, SetItemJson, Url, WrittenJson};
+use allod_api::{ReadFields, RemovePath, SetFields, SetItemJson, Url, WrittenJson};
 use allod_client::ClientError;
-use allod_messages::things::{self, ME, field_label, parts};
+use allod_messages::{
+    letter_format::long_date,
+    things::{self, ME, field_label, parts},
+    typed,
+};
 use allod_protocol::{model::value::Type, step::command::Delivery};
-use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
@@ -24,16 +27,58 @@ pub fn routes() -> Routes {
 
 /// Writes fields. If a value is refused, the person gets the form back.
 pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, PageError> {
-    let items = Vec::from_iter(fields.iter().map(|(path, value)| SetItemJson::new(path, *value)));
+    write_labelled(context, fields, None, then).await
+}
+
+/// The same with the words that the person typed as the name of a new field.
+async fn write_labelled(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    label: Option<&str>,
+    then: &str,
+) -> Result<WrittenJson, PageError> {
+    let mut items = Vec::new();
+    for (path, text) in fields {
+        let value = understood(path, text).map_err(|why| not_kept(context, fields, path, &say_text(why), then))?;
+        items.push(SetItemJson { label: label.map(str::to_owned), ..SetItemJson::new(path, value) });
+    }
     context.try_call(SetFields::new(items)).await.map_err(|error| match error {
-        ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
+        ClientError::Answered(error) if is_refusal(&error) => {
+            let example = locale().find(&format!("page-write-{}", error.fact("expected")));
+            not_kept(context, fields, error.fact("path"), &example.unwrap_or_else(|| context.reason(&error)), then)
+        }
         error => context.trouble(&error),
     })
 }
 
+/// What was typed, as the API takes it.
+///
+/// # Errors
+/// The id of the sentence that says how to type it.
+fn understood(path: &str, text: &str) -> Result<String, &'static str> {
+    Ok(match things::type_at(path) {
+        Some(Type::Date) => typed::day_first(text).unwrap_or_else(|| text.to_owned()),
+        Some(Type::Decimal) => typed::amount(text, lang()).ok_or("page-write-decimal")?,
+        Some(Type::List) if !text.starts_with('[') => {
+            serde_json::Value::from_iter(text.split(',').map(str::trim).filter(|item| !item.is_empty())).to_string()
+        }
+        _ => text.to_owned(),
+    })
+}
+
+/// Says how each date was read whose day could be taken for its month.
+fn dates_read(fields: &[(String, &str)]) -> Markup {
+    let read = fields.iter().filter_map(|(path, text)| {
+        let is_open = things::type_at(path) == Some(Type::Date) && typed::written(Type::Date, text, lang()).is_none();
+        let day = typed::day_first(text).filter(|_| is_open)?.parse().ok()?;
+        Some((path, msg!("page-date-read", typed = *text, day = long_date(day, lang()))))
+    });
+    html! { @for (path, said) in read { " " (said) " " (link_to(record_path(path), "page-change")) } }
+}
+
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
-fn saved(answer: &WrittenJson) -> Markup {
+fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let sentence = |state: Delivery, id| {
         let told = Vec::from_iter(answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()));
         html! { @if !told.is_empty() { " " (locale().about_all(id, &told)) } }
@@ -43,6 +88,7 @@ fn saved(answer: &WrittenJson) -> Markup {
         (sentence(Delivery::Delivered, "page-saved-have"))
         (sentence(Delivery::Queued, "page-saved-wait"))
         (sentence(Delivery::Kept, "markets-told-kept"))
+        (dates_read(fields))
     }
 }
 
@@ -51,7 +97,7 @@ async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> P
     if fields.is_empty() {
         return Ok(go(then));
     }
-    Ok(context.tell(then, saved(&write(context, fields, then).await?)))
+    Ok(context.tell(then, saved(&write(context, fields, then).await?, fields)))
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
@@ -60,17 +106,17 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
         Some(path) => (path.to_owned(), sent.one("value")),
         None => (format!("{record}/{}", field_named(parts(record).0, sent.one("what"))), sent.one("is")),
     };
-    save(&context, &[(path.clone(), value)], &record_path(&path)).await
+    let (then, fields) = (record_path(&path), [(path, value)]);
+    let answer = write_labelled(&context, &fields, sent.some("what"), &then).await?;
+    Ok(context.tell(&then, saved(&answer, &fields)))
 }
 
 /// The form again, with the values that were typed.
-fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &ErrorBody, then: &str) -> Response {
+fn not_kept(context: &PageContext, fields: &[(String, &str)], refused: &str, why: &str, then: &str) -> PageError {
     let label = |path: &str| field_label(&locale(), parts(path).0, parts(path).2);
-    let wrong = fields.iter().position(|(path, _)| error.fact("path") == path).unwrap_or(0);
+    let wrong = fields.iter().position(|(path, _)| refused == path).unwrap_or(0);
     let title = say_text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
-    let example = format!("page-write-{}", error.fact("expected"));
-    let why = if locale().has(&example) { say_text(&example) } else { context.reason(error) };
-    context.question(Tab::Data, &title).response(html! {
+    PageError::from(context.question(Tab::Data, &title).response(html! {
         (back("/data", "page-place-data"))
         div.top { h1 { (title) } }
         div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (why) } } }
@@ -80,7 +126,7 @@ fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &ErrorBody,
             }
             (submit("page-try-again"))
         }))
-    })
+    }))
 }
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
@@ -89,12 +135,13 @@ async fn set_again(context: PageContext, sent: FormData) -> PageResult {
 
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
-    let wanted = words.to_lowercase();
+    let (wanted, plain) = (words.to_lowercase(), allod_formats::import::field_name(words));
     let known = things::schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
-        schema.fields.iter().find(|field| is_it(field.name.as_str()) || field.also.contains(&wanted))
+        let labelled = schema.fields.iter().find(|field| is_it(field.name.as_str()));
+        labelled.or_else(|| schema.fields.iter().find(|field| field.also.contains(&plain)))
     });
-    known.map_or_else(|| allod_formats::import::field_name(words), |field| field.name.as_str().to_owned())
+    known.map_or(plain, |field| field.name.as_str().to_owned())
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -112,8 +159,9 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
                 (heading(title.render(), "page-add-lead"))
                 @for field in fields {
                     @let name = field.name.as_str();
-                    @let input = if field.value_type == Type::Date { "date" } else { "text" };
-                    (Field { kind: input, ..Field::text(name, field_label(&locale(), kind, name).render(), "") })
+                    @let label = field_label(&locale(), kind, name).render();
+                    @let is_date = field.value_type == Type::Date;
+                    (Field::text(name, if is_date { hinted(label, "page-date-example") } else { label }, ""))
                 }
             }
             (submit_or("page-keep", "/data", "page-not-now"))
@@ -188,7 +236,7 @@ async fn me(context: PageContext, sent: FormData) -> PageResult {
     }
     let answer = write(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
-        [] => context.done(&then, "page-details-kept"),
-        _ => context.tell(&then, saved(&answer)),
+        [] => context.tell(&then, html! { (succeeded("page-details-kept")) (dates_read(&fields)) }),
+        _ => context.tell(&then, saved(&answer, &fields)),
     })
 }

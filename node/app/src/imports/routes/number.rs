@@ -23,7 +23,11 @@ const EXAMPLE_MAX_CHARS: usize = 40;
 const NUMBERS_PER_STEP: usize = 1_000;
 
 /// The columns of a table, if all its rows are contacts.
-pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColumnJson>> {
+pub(super) fn columns(
+    format: Format,
+    records: &Records,
+    titles: &[(String, FieldName)],
+) -> Option<Vec<ListColumnJson>> {
     let is_list = records.kinds().iter().all(|kind| kind.as_str() == "contact");
     let mut columns: Vec<ListColumnJson> = Vec::new();
     for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
@@ -31,7 +35,11 @@ pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColum
         match columns.iter_mut().find(|known| known.column == name.as_str()) {
             Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
             Some(_) => {}
-            None => columns.push(ListColumnJson { column: name.to_string(), examples: vec![example] }),
+            None => {
+                let title = titles.iter().find(|(title, field)| *field == name && !title.trim().is_empty());
+                let title = title.map(|(title, _)| title.chars().take(EXAMPLE_MAX_CHARS).collect());
+                columns.push(ListColumnJson { column: name.to_string(), title, examples: vec![example] });
+            }
         }
     }
     (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty()).then_some(columns)

@@ -57,11 +57,10 @@ fn read(sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'s
     }
     // An id holds no slash or space, which numbers such as 2027/014 have.
     let id = number.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
-    let checked = |name, expected| {
-        let text = typed::written(expected, sent.one(name), lang()).unwrap_or_else(|| sent.one(name).to_owned());
-        Value::parse(expected, &text).map(|_| text).map_err(|_| name)
-    };
-    let (date, total) = (checked("date", Type::Date)?, checked("total", Type::Decimal)?);
+    let date = typed::written(Type::Date, sent.one("date"), lang()).unwrap_or_else(|| sent.one("date").to_owned());
+    Value::parse(Type::Date, &date).map_err(|_| "date")?;
+    let total = typed::amount(sent.one("total"), lang());
+    let total = total.filter(|total| Value::parse(Type::Decimal, total).is_ok()).ok_or("total")?;
     let currency = sent.one("currency").to_ascii_uppercase();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
         return Err("currency");

@@ -22,7 +22,8 @@ pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Pag
                 (paragraph("customer-list-ask-lead"))
                 div.choices {
                     @for one in outcome.read.iter().flat_map(|answer| &answer.columns) {
-                        @let title = bdi(&field_label(&locale(), "contact", &one.column));
+                        @let label = field_label(&locale(), "contact", &one.column);
+                        @let title = bdi(one.title.as_ref().unwrap_or(&label));
                         @let examples = bdi(&plain(&one.examples.join(" · ")));
                         (choice(&format!("number-{}", one.column), &one.column).titled(title, examples))
                     }

@@ -1,21 +1,14 @@
 //! The screen of steps, sleep, weight and pulse, by day, month or year.
 
-use allod_api::{AVERAGED, IN_BED, ListSums, SumPeriod, Url};
-use allod_messages::{
-    insights::{
-        figures::{Series, group_name, measure, month},
-        period::Period,
-    },
-    letter_format::long_date,
+use allod_api::{AVERAGED, ListSums, SumPeriod, Url};
+use allod_messages::insights::{
+    figures::{Series, measure},
+    period::Period,
 };
 use itertools::chain;
-use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 
-use super::{
-    chart::{Chart, Column, short_month, titles},
-    nothing_yet,
-};
+use super::{nothing_yet, readings};
 use crate::framework::{PageContext, PageResult, Tab, indexed, parts::*};
 
 pub(super) const HERE: &str = "/insights/health";
@@ -49,39 +42,20 @@ pub(super) async fn show(context: PageContext) -> PageResult {
             }
         }
         @if measures.is_empty() { (nothing_yet("insights-health-empty")) }
+        (readings::lists(&context, HERE).await?)
         (link_line("/import/how/health", "import-from-health"))
     })
 }
 
-/// Draws the last 30 days, 12 months or 20 years up to the newest figure, under a sentence about that one.
+/// Draws a series under a sentence about its newest figure.
 fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
-    let (periods, last) = (series.periods(), series.last());
-    let (count, step, period) = match by {
-        SumPeriod::Day => (30, Span::new().days(1), Period::between(last, last)),
-        SumPeriod::Month => (12, Span::new().months(1), Period::month(last)),
-        SumPeriod::Year | SumPeriod::Whole => (20, Span::new().years(1), Period::year(last)),
+    let last = series.last();
+    let period = match by {
+        SumPeriod::Day => Period::between(last, last),
+        SumPeriod::Month => Period::month(last),
+        SumPeriod::Year | SumPeriod::Whole => Period::year(last),
     };
-    let column = |first: &Date| {
-        let name = short_month(*first);
-        let (short, long) = match by {
-            SumPeriod::Day => (format!("{} {name}", first.day()), long_date(*first, lang())),
-            SumPeriod::Month => (name, month(&locale(), *first)),
-            SumPeriod::Year | SumPeriod::Whole => (first.year().to_string(), first.year().to_string()),
-        };
-        Column { short, long, values: vec![periods.get(first).copied()] }
-    };
-    let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok()).take(count).collect();
-    let written = |amount| measure(&locale(), amount, series.unit);
-    let what = group_name(&locale(), series.group);
-    let chart = Chart {
-        caption: format!("{what}, {}", say_text(format!("insights-health-by-{}", by.word())).to_lowercase()),
-        titles: [titles(&[by.word()]), vec![what]].concat(),
-        columns: firsts.iter().rev().skip_while(|first| !periods.contains_key(first)).map(column).collect(),
-        average: None,
-        note: (series.group == IN_BED).then(|| say_text("insights-in-bed-only")),
-        written: &written,
-    };
-    let amount = written(periods[&last]);
+    let amount = measure(&locale(), series.periods()[&last], series.unit);
     let title = msg!(
         "insights-health-figure",
         group = series.group,
@@ -92,6 +66,6 @@ fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
     let so_far = period.so_far(&locale(), series.group, &amount).filter(|_| series.group == "steps");
     html! {
         h2 { (so_far.unwrap_or_else(|| say_text(title))) }
-        @if matches!(series.group, "weight" | "pulse") { (chart.draw_points()) } @else { (chart.draw()) }
+        (readings::chart(series, by))
     }
 }
