@@ -292,6 +292,8 @@ mod contract {
             "post /v1/asks/{id}/decline",
             "post /v1/asks/{id}/withdraw",
             "post /v1/grants",
+            "get /v1/today/hidden",
+            "post /v1/today/hidden/{id}",
             "get /v1/terms",
             "post /v1/terms",
             "get /v1/terms/{name}",

@@ -63,6 +63,7 @@ mod terms;
 mod text;
 pub mod things;
 mod time;
+mod today;
 mod url;
 
 // All names are distinct, as the OpenAPI document needs them to be.
@@ -71,5 +72,5 @@ pub use self::{
     companies::*, corrections::*, customer_list::*, customers::*, domain::*, error::*, field::*, files::*, gateway::*,
     gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
     operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*, route::*, rules::*,
-    selling::*, terms::*, text::*, time::*, url::*, word::*,
+    selling::*, terms::*, text::*, time::*, today::*, url::*, word::*,
 };

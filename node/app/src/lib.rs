@@ -33,6 +33,7 @@ pub mod rights;
 mod search;
 pub mod shards;
 pub mod terms;
+mod today;
 
 use self::server::Routes;
 
@@ -55,6 +56,7 @@ pub fn routes() -> Routes {
         relationships::routes::routes(),
         rights::routes::routes(),
         terms::routes::routes(),
+        today::routes(),
         #[cfg(not(target_arch = "wasm32"))]
         Routes::from([files::routes::routes(), imports::routes::routes(), rights::answers::routes(), search::routes()]),
     ])

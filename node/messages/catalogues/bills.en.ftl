@@ -216,6 +216,21 @@ documents-news-more-new = { $count ->
        *[other] { $count } more bills arrived
     }
 documents-news-see = The list shows each amount and any warnings.
+documents-week = Bills due within 7 days
+documents-week-pay = { $amount } for { $count ->
+        [one] one bill
+       *[other] { $count } bills
+    }.
+documents-week-late = That includes { $count ->
+        [one] one
+       *[other] { $count }
+    } that may be overdue.
+documents-week-debited = { $amount } by direct debit.
+documents-week-check = { $count ->
+        [one] One bill needs checking first, so it isn’t counted.
+       *[other] { $count } bills need checking first, so they aren’t counted.
+    }
+documents-week-none = None that Allod knows of.
 documents-news-waiting = { $count ->
         [one] One document is waiting for your approval
        *[other] { $count } documents are waiting for your approval

@@ -216,6 +216,21 @@ documents-news-more-new = { $count ->
        *[other] { $count } autres factures sont arrivées
     }
 documents-news-see = La liste montre chaque montant, et les avertissements.
+documents-week = Factures à régler sous 7 jours
+documents-week-pay = { $amount } pour { $count ->
+        [one] une facture
+       *[other] { $count } factures
+    }.
+documents-week-late = L’échéance est passée pour { $count ->
+        [one] une facture
+       *[other] { $count } factures
+    }.
+documents-week-debited = { $amount } par prélèvement.
+documents-week-check = { $count ->
+        [one] Une facture reste à vérifier et n’est pas comptée.
+       *[other] { $count } factures restent à vérifier et ne sont pas comptées.
+    }
+documents-week-none = Aucune à la connaissance d’Allod.
 documents-news-waiting = { $count ->
         [one] Un document attend votre accord
        *[other] { $count } documents attendent votre accord

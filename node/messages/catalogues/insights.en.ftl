@@ -110,7 +110,7 @@ insights-week-count = Allod counted { $count ->
 insights-week-most = The biggest share went to { $name }.
 insights-stale-title = Allod has no spending data after { $day }
 insights-was-expected = was expected on { $day }
-insights-stale = Import a newer file to see what’s happened since.
+insights-stale = Import a newer statement
 
 ## Contracts
 
@@ -129,7 +129,7 @@ insights-renews = { $name } renews for { $months ->
        *[other] { $months } months
     }
 insights-renews-on = about { $amount } on <b>{ $day }</b>
-insights-renews-why = Your payments suggest this: you pay { $months ->
+insights-renews-why = You pay { $months ->
         [12] once a year
        *[other] every { $months } months
     }, and last paid { $amount } on { $day }.
@@ -158,7 +158,10 @@ insights-debit-since = { $name } charged { $amount } on { $day }, after you canc
 insights-debit-check = This may be the final bill. If not, ask for a refund or ask your bank to stop these payments.
 insights-notice-debit = You were charged again for a cancelled contract.
 insights-keep = Keep it
-insights-kept = You’re keeping { $name }. Allod will remind you before the renewal after this one.
+insights-renews-guessed = Renewals are estimated from your payments. Check your contract for its notice period.
+insights-coming = Regular payments
+insights-coming-week = About <b>{ $amount }</b> expected in the next 7 days: { $names }.
+insights-next-renewal = Next renewal
 page-kind-renewal = Contracts you’re keeping
 insights-dearer = { $name }: price went up
 insights-dearer-by = <b>{ $amount } more</b> a year

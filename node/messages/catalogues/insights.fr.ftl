@@ -110,7 +110,7 @@ insights-week-count = { $count ->
 insights-week-most = La plus grosse part est allée à { $name }.
 insights-stale-title = Allod ne connaît aucune dépense après le { $day }
 insights-was-expected = était prévu le { $day }
-insights-stale = Importez un relevé plus récent pour voir la suite.
+insights-stale = Importer un relevé récent
 
 ## Contracts
 
@@ -129,7 +129,7 @@ insights-renews = { $name } se renouvelle pour { $months ->
        *[other] { $months } mois
     }
 insights-renews-on = environ { $amount } le <b>{ $day }</b>
-insights-renews-why = Vos paiements le laissent penser : vous payez { $months ->
+insights-renews-why = Vous payez { $months ->
         [12] une fois par an
        *[other] tous les { $months } mois
     }, la dernière fois { $amount } le { $day }.
@@ -158,7 +158,10 @@ insights-debit-since = { $name } a prélevé { $amount } le { $day }, après vot
 insights-debit-check = C’est peut-être la dernière facture. Sinon, demandez un remboursement, ou demandez à votre banque de bloquer ces paiements.
 insights-notice-debit = Un contrat résilié a encore été prélevé.
 insights-keep = Je le garde
-insights-kept = Vous gardez { $name }. Allod vous préviendra avant le renouvellement suivant.
+insights-renews-guessed = Les renouvellements sont estimés d’après vos paiements. Vérifiez le préavis dans votre contrat.
+insights-coming = Paiements réguliers
+insights-coming-week = Environ <b>{ $amount }</b> à prévoir sous 7 jours : { $names }.
+insights-next-renewal = Prochain renouvellement
 page-kind-renewal = Contrats que vous gardez
 insights-dearer = { $name } : le prix a augmenté
 insights-dearer-by = <b>{ $amount } de plus</b> par an

@@ -130,10 +130,18 @@ page-today-title = { $part ->
         [one] One item needs your attention.
        *[other] { $count } items need your attention.
     }
-page-today-also = { $count ->
-        [one] One more update
-       *[other] { $count } more updates
-    }
+page-today-view = View
+page-today-done = Done
+page-today-ignore = Ignore
+page-today-later = Later
+page-today-is-done = Removed from Today. Nothing else has changed.
+page-today-is-put-off = This will be back on { $day }.
+page-today-is-back = Undone.
+page-today-outdated = That page was out of date, so nothing was put off. Here’s today’s list.
+page-today-hidden = Done or put off ({ $count })
+page-today-back-on = Back on { $day }
+page-today-removed = Removed from Today
+page-today-put-back = Put back
 page-today-more = See { $count } more
 page-today-nothing-else = Nothing else needs your attention this week.
 page-today-incomplete = Allod hasn’t read all your data yet, so there may be more.
@@ -187,6 +195,8 @@ page-happened-used = { $peer } used { $things }{ $count ->
        *[other] {" "}{ $count } times
     }.
 page-happened-used-unknown = { $peer } used something that isn’t listed here.
+page-happened-used-since = { $peer } has used { $things } more than once since { $day }.
+page-happened-answer = the answer “{ $label }”
 page-happened-read = { $peer } read { $things }.
 page-happened-lent = You lent { $things } to { $peer } { $purpose }.
 page-happened-lent-you = { $peer } shared something with you: { $things }.

@@ -129,10 +129,18 @@ page-today-title = { $part ->
         [one] Un point à traiter.
        *[other] { $count } points à traiter.
     }
-page-today-also = { $count ->
-        [one] Une autre nouveauté
-       *[other] { $count } autres nouveautés
-    }
+page-today-view = Voir
+page-today-done = C’est fait
+page-today-ignore = Ignorer
+page-today-later = Plus tard
+page-today-is-done = Ce point est retiré de la liste. Rien d’autre ne change.
+page-today-is-put-off = Ce point reviendra le { $day }.
+page-today-is-back = C’est annulé.
+page-today-outdated = La page n’était plus à jour : rien n’a été reporté. Voici la liste du jour.
+page-today-hidden = Points traités ou reportés ({ $count })
+page-today-back-on = Revient le { $day }
+page-today-removed = Retiré de la liste
+page-today-put-back = Remettre dans la liste
 page-today-more = En voir { $count } de plus
 page-today-nothing-else = Rien d’autre à traiter cette semaine.
 page-today-incomplete = Allod n’a pas encore lu toutes vos données : il y a peut-être autre chose.
@@ -186,6 +194,8 @@ page-happened-used = { $peer } a utilisé { $things }{ $count ->
        *[other] {" "}{ $count } fois
     }.
 page-happened-used-unknown = { $peer } a utilisé une information qui ne figure pas ici.
+page-happened-used-since = { $peer } a utilisé { $things } plusieurs fois depuis le { $day }.
+page-happened-answer = la réponse « { $label } »
 page-happened-read = { $peer } a lu { $things }.
 page-happened-lent = Vous avez prêté { $things } à { $peer } { $purpose }.
 page-happened-lent-you = { $peer } vous a communiqué quelque chose : { $things }.

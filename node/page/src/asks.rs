@@ -19,7 +19,9 @@ use crate::{
 };
 
 /// How many items that need the person are shown at once. The rest are behind a link.
-pub const NEEDS_SHOWN: usize = 3;
+const NEEDS_SHOWN: usize = 3;
+/// Further asks are only counted on Today.
+pub const ITEMS_MAX: usize = 20;
 
 /// The shorter loan that is offered beside the one that was asked for.
 const SHORTER_DAYS: i64 = 90;
@@ -313,7 +315,7 @@ async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult
 
 /// The first asks, and a link to all of them.
 pub fn needs(asks: &[AskJson]) -> Markup {
-    html! { (news::list(&ask_items(asks))) (all_asks(asks)) }
+    html! { (news::list(&ask_items(&asks[..asks.len().min(NEEDS_SHOWN)]))) (all_asks(asks)) }
 }
 
 pub fn all_asks(asks: &[AskJson]) -> Markup {
@@ -325,14 +327,17 @@ pub fn all_asks(asks: &[AskJson]) -> Markup {
 }
 
 pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
-    let item = |(place, ask): (usize, &AskJson)| {
+    let item = |ask: &AskJson| {
         let path = format!("/asks/{}", ask.ask);
         let needed = things(ask, &[]).iter().filter(|(_, needed)| *needed).count();
         let why = msg!("page-ask-why-short", needed, purpose = purpose(&locale(), &ask.purpose));
-        let item = Item::new(Rank::Asks, asks_title(ask), &path, why);
-        if place == 0 { item.actions(button_to(path, "page-ask-see")) } else { item }
+        // The asker chose its dates, so none of them is a deadline.
+        Item::new(Rank::Asks, asks_title(ask), &path, why)
+            .action(path, "page-ask-see")
+            .cause(&ask.ask)
+            .done_as("page-today-ignore")
     };
-    asks.iter().take(NEEDS_SHOWN).enumerate().map(item).collect()
+    asks.iter().take(ITEMS_MAX).map(item).collect()
 }
 
 /// Returns a title such as "Trois Ponts asks for 5 things about you".

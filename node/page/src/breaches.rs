@@ -29,7 +29,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |breach: &BreachJson| {
         let (title, path) = (msg!("page-leak-title", peer = &breach.peer), format!("/leaks/{}", breach.breach));
         Item::new(Rank::Breach, title.clone(), &path, things(breach))
-            .actions(button_to(path, "page-leak-see"))
+            .action(path, "page-leak-see")
+            .cause(breach.at)
             .notice(title, "page-leak-see")
     };
     Ok(all.iter().filter(|breach| !breach.done).map(item).collect())

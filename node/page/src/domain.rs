@@ -48,7 +48,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let again = reader.button(format!("{path}/check"), "page-domain-again");
         let title = msg!("page-domain-lost", peer = &peer);
         Item::new(Rank::Waits, title.clone(), path, sentence(&domain).unwrap_or_default())
-            .actions(again)
+            .cause(&domain.name)
+            .done_as("page-today-ignore")
+            .action_form(again)
             .notice(title, "page-domain-notice")
     };
     Ok(lost.into_iter().map(item).collect())

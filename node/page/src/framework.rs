@@ -4,6 +4,7 @@
 //! calls the control API and shows the answer. Screens are rendered on the server. One script adds the camera and live
 //! updates, and everything else works with scripts off.
 
+pub mod agenda;
 pub mod ask_form;
 mod calls;
 pub mod concerns;

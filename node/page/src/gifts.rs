@@ -40,8 +40,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     waiting.retain(GiftJson::waits);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        Item::new(Rank::Waits, about_gift("page-gifts-gave", gift), path(gift), "page-gifts-apart")
-            .actions(button_to(path(gift), "page-gifts-look"))
+        Item::new(Rank::Waits, about_gift("page-gifts-gave", gift), path(gift), Markup::default())
+            .caveat("page-gifts-apart")
+            .cause(gift.records)
+            .done_as("page-today-ignore")
+            .action(path(gift), "page-gifts-look")
             .notice(msg!("page-gifts-notice", peer = &gift.peer), "page-gifts-apart")
     };
     let by_giver = waiting.chunk_by(|one, other| one.id == other.id);

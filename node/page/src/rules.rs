@@ -199,7 +199,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             @if loan.active {
                 (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
             }
-            (reader.button(format!("/rules/keep/{grant}"), "page-rules-keep"))
+            form method="post" action=(reader.to(format!("/rules/keep/{grant}"))) {
+                button.plain[loan.active] { (say("page-rules-keep")) }
+            }
             (link_to("/rules", "page-rules"))
         };
         let end = if loan.active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
@@ -207,6 +209,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         Item::new(Rank::ByRule, say_about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
             .end(end)
             .actions(actions)
+            .lasting()
             .notice(msg!("page-rules-lent", peer), "page-rules-notice")
     };
     Ok(loans.iter().map(item).collect())

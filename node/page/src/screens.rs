@@ -11,7 +11,7 @@ pub mod news;
 pub mod settings;
 pub mod today;
 
-use crate::framework::{Routes, happened, live};
+use crate::framework::{Routes, agenda, happened, live};
 
 pub fn routes() -> Routes {
     Routes::new().merge([
@@ -27,6 +27,7 @@ pub fn routes() -> Routes {
         crate::rules::routes,
         crate::terms::routes,
         today::routes,
+        agenda::routes,
         happened::routes,
         data::routes,
         editing::routes,

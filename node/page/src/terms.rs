@@ -400,9 +400,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut news = Vec::new();
     for state in [OpenProposalState::Countered, OpenProposalState::Proposed] {
         let listed = reader.all(ListProposals::new().state(state)).await?;
-        for one in listed.into_iter().filter(|one| !one.answers.is_empty()) {
+        for one in listed.into_iter().filter(|one| !one.answers.is_empty() && !one.ended) {
             let item = Item::new(Rank::Waits, standing(&one), path(&one.proposal), "terms-page-waits");
-            news.push(item.notice(standing(&one), "terms-page-waits"));
+            news.push(item.cause(one.at).done_as("page-today-ignore").notice(standing(&one), "terms-page-waits"));
         }
     }
     Ok(news)

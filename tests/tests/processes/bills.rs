@@ -60,7 +60,7 @@ fn today(node: &Node) -> Vec<String> {
     let whole = eventually("all the news", 30, || Some(page.get("/").body).filter(|body| !body.contains("Refresh")));
     let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
     let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
-    items.filter(|item| item.contains("href=\"/documents") && item.contains("<h2")).map(text).collect()
+    items.filter(|item| item.contains("href=\"/documents") && item.contains("id=\"item-")).map(text).collect()
 }
 
 #[test]
@@ -223,14 +223,20 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let news = monday(0, &|ana| drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3")))));
     let never =
         |sender| format!("Allod has no record of a payment to {sender}, and you’ve never confirmed this sender.");
-    assert_eq!(news, [format!("New bill from Ondelle€29.90{} Due on {}. ", never("ondelle.example"), named(11))]);
+    assert_eq!(
+        news,
+        [format!("New bill from Ondelle€29.90{} Due on {}. ViewIgnoreLater", never("ondelle.example"), named(11))]
+    );
 
     let water = invoice("Belvoir", "W-1", "64.20", [on(3), on(18)], "");
     arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
     let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
-    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. Mark as paid", named(11)));
+    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. Mark as paidLater", named(11)));
     let debited = format!("The bill says it will be taken by direct debit, due on {}.", named(18));
-    assert_eq!(news[1..], [format!("New bill from Belvoir€64.20{} {debited} ", never("belvoir.example"))]);
+    assert_eq!(
+        news[1..],
+        [format!("New bill from Belvoir€64.20{} {debited} ViewIgnoreLater", never("belvoir.example"))]
+    );
 
     arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
     let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));
@@ -239,5 +245,5 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
 
     arrives(19, "Ondelle", "ondelle.example", ondelle("F19", "34.90", 19, ACCOUNT));
-    assert_eq!(monday(3, &|_| ()), [format!("New bill from Ondelle€34.90Due on {}. ", named(33))]);
+    assert_eq!(monday(3, &|_| ()), [format!("New bill from Ondelle€34.90Due on {}. Mark as paidLater", named(33))]);
 }

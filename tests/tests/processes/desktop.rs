@@ -235,14 +235,24 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
 }
 
 #[test]
-fn the_weekly_notification_names_no_company_and_no_amount() {
+fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_or_put_off() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
     let Some(session) = Session::begin(&mut desktop).filter(|_| has_tool("faketime")) else { return };
     desktop.node.init(&["--no-passphrase"]);
+    desktop.node.environment.extend(super::insights::clock_at("2031-02-03"));
     desktop.node.start();
+    // Once Today has answered, the first look for news has found an empty home.
+    super::today::Today::of(&desktop.node);
     let paid = "2029-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n2030-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n";
     super::insights::bring_statement(&world, &desktop.node, paid);
+    for (name, day) in [("BELVOIR", "02-20"), ("PERRIN", "02-24")] {
+        let earlier = paid.replace("CLINIQUE DU PARC", name).replace("03-01", day);
+        super::insights::bring_statement(&world, &desktop.node, &earlier);
+    }
+    let today = super::today::Today::of(&desktop.node);
+    today.put_off(&desktop.node, "Belvoir renews");
+    super::insights::enter(&desktop.node).submit("/", &today.path("Perrin renews"), "");
     desktop.node.stop();
     desktop.environment.extend(super::insights::clock_at("2031-02-03"));
     restart(&desktop);

@@ -5,6 +5,8 @@ use std::fs;
 use allod_tests::process::{Engine, Node, World, eventually, has_tool, http::Http, pair, until};
 use serde_json::{Value, json};
 
+use crate::today::Today;
+
 /// The variables with which a daemon starts on the morning of this day.
 pub fn clock_at(day: &str) -> Vec<(String, String)> {
     let (library, morning) = (allod_tests::real::clock::library().unwrap(), format!("@{day} 09:00:00"));
@@ -274,8 +276,8 @@ fn on_four_mondays_today_says_something_new_and_true() {
     assert!(read(&mut page, "/").contains("Salle Ourcq renews"));
     let letter = page.get("/requests/new?who=Salle%20Ourcq&right=cancel");
     assert!(letter.status == 200 && letter.body.contains("Salle Ourcq"), "{letter:?}");
-    page.submit("/", "/insights/renews", "name=Salle+Ourcq&date=2031-03-01");
-    assert!(!read(&mut page, "/").contains("Salle Ourcq renews"));
+    page.submit("/", &Today::of(&ana).path("Salle Ourcq renews"), "");
+    assert!(!Today::of(&ana).lists("Salle Ourcq renews"));
     assert!(!read(&mut page, "/insights/renews").contains("was expected on 5 February"));
 
     // After 45 days without a statement, nothing old is passed off as new.

@@ -69,6 +69,7 @@ mod strangers;
 mod tables;
 mod taking_back;
 mod terms;
+mod today;
 mod typing;
 mod unread;
 mod unsubscribing;

@@ -121,6 +121,9 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     in_order(&ana.types("used").said(), &["order 7", "4 times in 2027-04", "allod rights request shop access"]);
     let mut page = page(&ana);
     in_order(&page.get("/companies/shop").body, &["More than usual", "order 7", "/why?", "4 times in April"]);
+    let today = crate::today::Today::of(&ana);
+    today.says("used your email", 1);
+    today.says("more than once since 10 January", 1);
     page.submit("/companies/shop", "/companies/shop/why", "text=Why");
     until("the question arrives", 60, || shop.items("rights --in").iter().any(|request| request["text"] == "Why"));
 }

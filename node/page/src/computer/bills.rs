@@ -281,7 +281,20 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
     let locale = locale();
     let one = Worded::new(&one, &locale);
     let said = one.say(if undo { "documents-noted-unpaid" } else { "documents-noted-paid" });
-    Ok(context.done(if sent.has("then") { sent.then() } else { one.path() }, said))
+    if !sent.has("then") {
+        return Ok(context.done(one.path(), said));
+    }
+    // The bill has left the screen that comes next, so the way back stands in the message.
+    let said = html! {
+        (succeeded(said))
+        @if !undo {
+            form.correct method="post" action=(context.to(one.path() + "/paid")) {
+                (hidden_field("then", sent.then()))
+                button.plain name="undo" value="yes" { (say("page-undo")) }
+            }
+        }
+    };
+    Ok(context.tell(sent.then(), said))
 }
 
 async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult {

@@ -118,6 +118,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let folders = reader.items(ListFolders::new()).await?;
     let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
     let title = msg!("page-collect-waits", count = waiting.len());
-    let item = |first| Item::new(Rank::Waits, title, "/import#folders", why(first));
+    let files = Vec::from_iter(waiting.iter().map(|one| one.file.as_str())).join(" ");
+    let item = |first| Item::new(Rank::Waits, title, "/import#folders", why(first)).cause(files);
     Ok(Vec::from_iter(waiting.first().copied().map(item)))
 }

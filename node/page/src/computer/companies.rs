@@ -343,13 +343,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let several = msg!("page-register-news", count = new.len());
     // The notification names no company. Others may see it, and a clinic's name would reveal too much.
     let notice = say_text(several.clone()) + ".";
+    let cause = Vec::from_iter(new.iter().map(|one| one.who.handle.as_str())).join(" ");
     let item = match new[..] {
         [] if all.is_empty() => return Ok(Vec::new()),
         // If no older company is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
             let title = msg!("page-found-companies", count = all.len());
             let line = html! { (some_names(all.iter().map(|one| &one.who.company))) "." };
-            return Ok(vec![Item::new(Rank::Figure, title, "/companies/found", line)]);
+            return Ok(vec![Item::new(Rank::Figure, title, "/companies/found", line).cause(all.len())]);
         }
         [one] => {
             let title = msg!("page-register-new", name = &one.who.company);
@@ -357,7 +358,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         }
         _ => Item::new(Rank::NewCompany, several, "/companies", html! { (some_of(new.into_iter().map(link))) "." }),
     };
-    Ok(vec![item.notice("insights-notice", notice)])
+    Ok(vec![item.cause(cause).notice("insights-notice", notice)])
 }
 
 /// The user's requests that no company has answered yet.

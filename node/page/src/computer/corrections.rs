@@ -163,7 +163,11 @@ pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> 
 /// Returns the same question for Today, if much of the spending is unknown.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let unknown = reader.call(ListUnknownPayees::new()).await?;
-    let item = || Item::new(Rank::Figure, unknown_title(&unknown), UNKNOWN_PATH, unknown_line(&unknown));
+    let item = || {
+        Item::new(Rank::Figure, unknown_title(&unknown), UNKNOWN_PATH, unknown_line(&unknown))
+            .action(UNKNOWN_PATH, "corrections-unknown-do")
+            .cause(unknown.share / WORTH_ASKING)
+    };
     Ok(Vec::from_iter((unknown.share >= WORTH_ASKING).then(item)))
 }
 

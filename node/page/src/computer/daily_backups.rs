@@ -99,7 +99,7 @@ pub async fn holding(context: &PageContext) -> Option<Markup> {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
     let is_old = time(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
-    let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why);
+    let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why).lasting();
     Ok(Vec::from_iter(problem(&backups).filter(|_| is_old).or_else(|| restored(&backups)).map(item)))
 }
 

@@ -10,8 +10,7 @@ pub(crate) mod readings;
 mod spending;
 
 use allod_api::{
-    ContractJson, InsightsJson, ListKinds, ListSums, MeterJson, SetFields, SetItemJson, ShowCompany, ShowInsights,
-    SumJson, SumPeriod, Url,
+    ContractJson, InsightsJson, ListKinds, ListSums, MeterJson, ShowCompany, ShowInsights, SumJson, SumPeriod, Url,
 };
 use allod_formats::import::health::KIND;
 use allod_messages::insights::{
@@ -27,7 +26,6 @@ use maud::{Markup, Render, html};
 use self::{
     amounts::total,
     chart::{Chart, Column, short_month, table, titles, twelve_months},
-    news::KEPT,
     spending::Spending,
 };
 use crate::{
@@ -36,8 +34,7 @@ use crate::{
         places::{data_places, payee_path},
     },
     framework::{
-        FormData, Item, PageContext, PageResult, Routes, Tab, bdi, charges_path, company_path, indexed, news::list,
-        parts::*,
+        Item, PageContext, PageResult, Routes, Tab, bdi, charges_path, company_path, indexed, news::list, parts::*,
     },
 };
 
@@ -47,7 +44,7 @@ const AHEAD: i64 = 61;
 pub fn routes() -> Routes {
     Routes::new()
         .get("/insights", year)
-        .get_post("/insights/renews", renews, keep)
+        .get("/insights/renews", renews)
         .get("/insights/energy", energy)
         .get(health::HERE, health::show)
         .get("/insights/{name}", charges)
@@ -182,18 +179,6 @@ fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
             (context.pager(found.contracts.len()))
         }
     }
-}
-
-/// Notes that the user wants one renewal, so that Today stops showing it.
-async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let (name, date) = (sent.one("name"), sent.one("date"));
-    let record = format!("{KEPT}/{}", allod_formats::import::record_name(&format!("{date} {name}")));
-    let fields = [("name", "text", name), ("date", "date", date)].map(|(field, of, text)| SetItemJson {
-        r#type: Some(of.into()),
-        ..SetItemJson::new(format!("{record}/{field}"), text)
-    });
-    context.call(SetFields::new(Vec::from(fields))).await?;
-    Ok(context.tell("/", msg!("insights-kept", name)))
 }
 
 async fn charges(context: PageContext, name: String) -> PageResult {

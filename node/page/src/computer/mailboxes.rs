@@ -237,7 +237,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             (why(one))
             @if let Some(at) = time(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
         };
-        let item = Item::new(Rank::Mail, title, HERE, line);
+        let item = Item::new(Rank::Mail, title, HERE, line).lasting();
         if one.state == MailboxState::Unreachable {
             return item;
         }

@@ -16,7 +16,7 @@ pub fn routes() -> Routes {
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let waiting = reader.call(ShowReview::new()).await?;
-    let item = || Item::new(Rank::Overdue, "review-title", HERE, "review-why");
+    let item = || Item::new(Rank::Overdue, "review-title", HERE, "review-why").lasting();
     Ok(Vec::from_iter((!waiting.is_empty()).then(item)))
 }
 

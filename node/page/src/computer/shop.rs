@@ -7,12 +7,11 @@ use maud::html;
 use crate::{
     asks::ask_items,
     computer::{collect, customers::news, daily_backups, limits, review, selling},
-    framework::{PageContext, PageError, PageResult, Reader, Tab, bdi, parts::*, shards::leading_to},
+    framework::{PageContext, PageError, PageResult, Reader, Tab, agenda::Agenda, bdi, parts::*, shards::leading_to},
     markets, peers,
-    screens::today::{listed, way},
+    screens::today::way,
 };
 
-const NEEDS_SHOWN: usize = 5;
 const DEEDS_SHOWN: usize = 10;
 
 pub async fn today(context: &PageContext) -> PageResult {
@@ -39,10 +38,10 @@ pub async fn today(context: &PageContext) -> PageResult {
     }
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
     items.extend([of_folders, of_review, of_limits, of_backups, ask_items(&asks)].into_iter().flatten().chain(wishes));
-    items.sort_by_key(|item| item.rank);
-    let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
+    let agenda = Agenda::of(&reader, items).await;
+    let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
-    let is_new = is_new && context.is_complete();
+    let is_new = is_new && agenda.is_empty() && context.is_complete();
     context.screen(Tab::Today, "page-place-today").show(html! {
         div.top {
             @if is_new {
@@ -70,7 +69,7 @@ pub async fn today(context: &PageContext) -> PageResult {
             div.sides {
                 div.stack {
                     @for (shard, peer) in &doubted { (leading_to(*shard, &peers::notes(context, peer))) }
-                    (listed(&items, NEEDS_SHOWN))
+                    (agenda.render(context))
                     @if known.requests > known.due.len() {
                         (link_line("/requests", msg!("customers-requests-all", count = known.requests)))
                     }

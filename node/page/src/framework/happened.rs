@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{EntryJson, ListUses, Text, Time, UsedJson};
+use allod_api::{EntryJson, ListUses, Text, Time, UsedJson, to_texts};
 use allod_messages::{
     locale::{bdi, marked},
     things::{self, Thing, texts},
 };
 use allod_protocol::model::market::ComputedAnswer;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use super::{
@@ -31,66 +32,112 @@ pub fn routes() -> Routes {
 pub struct Event {
     pub at: Time,
     pub said: Markup,
-    /// The company, if this event reports that it used something.
-    used_by: Option<String>,
+    used: Option<Use>,
 }
 
-/// The newest things that happened, newest first.
+/// What a company reports to have used.
+struct Use {
+    peer: String,
+    selectors: Vec<String>,
+    /// What it keeps in its own database.
+    kept: Vec<String>,
+    is_download: bool,
+    /// The time of the oldest report, if several are told as one.
+    since: Option<Time>,
+}
+
+impl Use {
+    fn add(&mut self, older: &Self, at: Time) {
+        for (own, more) in [(&mut self.selectors, &older.selectors), (&mut self.kept, &older.kept)] {
+            *own = own.iter().chain(more).unique().take(LINES).cloned().collect();
+        }
+        self.since = Some(at);
+    }
+
+    /// Tells several reports as one. It gives no count, since one look can cause a report for each loan.
+    fn tell(&self, since: Time, last: Time) -> Markup {
+        let (peer, things) = (&self.peer, mention(&self.selectors));
+        let id = match self.is_download {
+            true => "page-happened-downloaded",
+            false if self.selectors.is_empty() => "page-happened-used-unknown",
+            false if locale().local_date(since.0) == locale().local_date(last.0) => "page-happened-used",
+            false => "page-happened-used-since",
+        };
+        html! {
+            (msg!(id, peer, things, count = 1_u64, day = since.0))
+            @if !self.kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&self.kept))) }
+        }
+    }
+}
+
+/// The uses of each company that has been looked up.
+type Uses = BTreeMap<String, Vec<UsedJson>>;
+
+/// The newest things that happened, newest first. All uses by one company are one line, and so are its downloads.
 pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> Result<Vec<Event>, PageError> {
     let entries = match peer {
         Some(_) => context.latest(peer, 0, LINES).await?,
         None => context.overview().await?.latest.clone(),
     };
-    let mut events = Vec::from_iter(events(&entries).take(most));
+    let (mut shown, mut uses) = (Vec::<Event>::new(), Uses::new());
+    for mut event in events(&entries) {
+        if shown.len() == most && event.used.as_ref().is_none_or(|used| !uses.contains_key(&used.peer)) {
+            break;
+        }
+        name_download(context, &mut event, &mut uses).await?;
+        let mut newer = shown.iter_mut().filter_map(|event| event.used.as_mut());
+        if let Some(used) = &event.used
+            && let Some(newer) = newer.find(|newer| newer.peer == used.peer && newer.is_download == used.is_download)
+        {
+            newer.add(used, event.at);
+        } else if shown.len() < most {
+            shown.push(event);
+        }
+    }
     // A company's own page already shows unusual use beside its chart.
     let mut judged = Vec::from_iter(peer.map(str::to_owned));
-    let uses = name_downloads(context, &mut events).await?;
-    for event in &mut events {
-        let Some(peer) = event.used_by.take() else { continue };
-        if let Some(usual) = usual::exceeded(&uses[&peer]).filter(|_| !judged.contains(&peer)) {
+    for event in &mut shown {
+        let Some(used) = event.used.take() else { continue };
+        if let Some(since) = used.since {
+            event.said = used.tell(since, event.at);
+        }
+        let usual = usual::exceeded(&uses[&used.peer]);
+        if !judged.contains(&used.peer) && (usual.is_some() || used.since.is_some()) {
             event.said = html! {
                 (event.said) br;
                 span.small {
-                    (msg!("page-used-unusual", count = usual)) " "
-                    (link_to(company_path(&peer) + "#used", "page-used-see"))
+                    @if let Some(usual) = usual { (msg!("page-used-unusual", count = usual)) " " }
+                    (link_to(company_path(&used.peer) + "#used", "page-used-see"))
                 }
             };
         }
-        judged.push(peer);
+        judged.push(used.peer);
     }
-    Ok(events)
+    Ok(shown)
 }
 
-/// Rewords the uses that were downloads, which the log does not tell apart. Returns the uses of each company involved.
-async fn name_downloads(
-    context: &PageContext,
-    events: &mut [Event],
-) -> Result<BTreeMap<String, Vec<UsedJson>>, PageError> {
-    let mut uses = BTreeMap::<String, Vec<UsedJson>>::new();
-    for event in events {
-        let Some(peer) = &event.used_by else { continue };
-        if !uses.contains_key(peer) {
-            uses.insert(peer.clone(), context.all(ListUses::new().peer(peer)).await?);
-        }
-        let downloaded = uses[peer].iter().filter(|used| used.downloaded && used.at == event.at);
-        let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
-        if !paths.is_empty() {
-            event.said = say(msg!("page-happened-downloaded", peer, things = mention(&paths)));
-        }
+/// Rewords a use that was a download, which the log does not tell apart.
+async fn name_download(context: &PageContext, event: &mut Event, uses: &mut Uses) -> Result<(), PageError> {
+    let Some(used) = &mut event.used else { return Ok(()) };
+    let peer = &used.peer;
+    if !uses.contains_key(peer) {
+        uses.insert(peer.clone(), context.all(ListUses::new().peer(peer)).await?);
     }
-    Ok(uses)
+    let downloaded = uses[peer].iter().filter(|one| one.downloaded && one.at == event.at);
+    let paths = Vec::from_iter(downloaded.map(|one| one.path.clone()));
+    if !paths.is_empty() {
+        event.said = say(msg!("page-happened-downloaded", peer, things = mention(&paths)));
+        (used.selectors, used.is_download) = (paths, true);
+    }
+    Ok(())
 }
 
 fn events(entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
-    entries.iter().filter_map(|entry| {
-        let said = tell(entry)?;
-        let used_by = entry.summary_of.id.starts_with("log-used").then(|| entry.peer.to_owned());
-        Some(Event { at: entry.at, said, used_by })
-    })
+    entries.iter().filter_map(|entry| tell(entry))
 }
 
 /// Describes a log entry in a sentence. Returns `None` for entries that only concern the nodes.
-fn tell(entry: &EntryJson) -> Option<Markup> {
+fn tell(entry: &EntryJson) -> Option<Event> {
     let ours = entry.direction == "sent";
     let facts = &entry.summary_of.facts;
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
@@ -155,10 +202,18 @@ fn tell(entry: &EntryJson) -> Option<Markup> {
         / selectors.len().max(1) as u64)
         .max(1);
     let (peer, kept) = (&entry.peer, listed("kept"));
-    Some(html! {
+    let said = html! {
         (msg!(id, peer, things, purpose, count, text = fact("text")))
         @if is_use && !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
-    })
+    };
+    let used = (is_use && id != "page-happened-kept").then(|| Use {
+        peer: peer.clone(),
+        selectors: to_texts(selectors),
+        kept: to_texts(kept),
+        is_download: false,
+        since: None,
+    });
+    Some(Event { at: entry.at, said, used })
 }
 
 /// Names things that a company has, highlighted, such as "your address and your name".
@@ -189,7 +244,7 @@ fn is_own(thing: &Thing) -> bool {
 
 fn own_name(thing: &Thing) -> Markup {
     match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
-        Some(answer) => allod_messages::answers::mention(lang(), answer).render(),
+        Some(answer) => say(msg!("page-happened-answer", label = allod_messages::answers::label(lang(), answer))),
         None if is_own(thing) => things::yours(&locale(), &thing.label).render(),
         None => bdi(&thing.label),
     }
@@ -221,7 +276,10 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
         let entries = context.latest(peer, skipped, LINES + 1).await?;
         (events(&entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
-    name_downloads(&context, &mut shown).await?;
+    let mut uses = Uses::new();
+    for event in &mut shown {
+        name_download(&context, event, &mut uses).await?;
+    }
     let month = |event: &Event| locale().month(event.at.0);
     context.screen(Tab::Today, "page-happened-title").show(html! {
         (peer.map_or_else(|| back("/", "page-place-today"), back_to_company))

@@ -58,7 +58,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let rank = if access(&untold) == CopyAccess::Over { Rank::Ends } else { Rank::Overdue };
         let path = company_path(&peer);
         Item::new(rank, title(&peer, &untold), &path, line(&peer, &untold))
-            .actions(link_to(path + "#untold", "page-untold-what"))
+            .action(path + "#untold", "page-untold-what")
+            .cause(format!("{} {:?}", untold.since, untold.selectors))
+            .done_as("page-today-ignore")
             .notice(msg!("page-untold-notice", peer = &peer), "page-untold-notice-then")
     };
     Ok(all.into_iter().filter(is_news).take(LINES).map(item).collect())

@@ -43,7 +43,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(RequestJson::is_ours);
     let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| one.due).map(|one| {
         let rank = if one.state == RequestState::Overdue { Rank::Overdue } else { Rank::Due };
-        Item::new(rank, title(&theirs), QUEUE, standing(one))
+        Item::new(rank, title(&theirs), QUEUE, standing(one)).deadline(locale().local_date(one.due.0)).lasting()
     });
     let is_new = |one: &&RequestJson| {
         let at = one.answer.as_ref().and_then(|answer| answer.at.known());
@@ -55,7 +55,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let answers = ours.iter().filter(is_new).map(|one| {
         let (title, right) =
             (msg!(format!("page-request-is-{}", one.state), peer = &one.who), one.right.message("right"));
-        Item::new(Rank::Waits, title.clone(), path(&one.request), say(&right)).notice(title, say_text(right))
+        Item::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
+            .cause(&one.state)
+            .notice(title, say_text(right))
     });
     Ok(urgent.into_iter().chain(answers).collect())
 }

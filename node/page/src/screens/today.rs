@@ -8,10 +8,10 @@ use maud::{Markup, html};
 
 use super::companies::things_until;
 use crate::{
-    asks::{NEEDS_SHOWN, all_asks, ask_items},
+    asks::{ITEMS_MAX, all_asks, ask_items},
     framework::{
-        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section, Tab, bdi, company,
-        frame, happened, news, own_details, parts::*,
+        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section, Tab, agenda::Agenda,
+        bdi, company, frame, happened, own_details, parts::*,
     },
 };
 
@@ -42,14 +42,13 @@ async fn today(context: PageContext) -> PageResult {
     let doubts = crate::peers::of_all(&context).await?;
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&context).await;
-    let pressing =
-        usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
     news.extend(ask_items(&asks));
-    news.sort_by_key(|item| item.rank);
+    let agenda = Agenda::of(&Reader::of(&context), news).await;
+    let pressing = usize::from(!doubts.0.is_empty()) + agenda.needs() + asks.len().saturating_sub(ITEMS_MAX);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
     let notes = context.section(Section::BelowNews).await?;
-    if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
+    if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
         let ways = html! { (ways) (notes) };
         let content = if has_address { what_now(first_name, &ways) } else { begin(&context, first_name, &ways) };
         return context.screen(Tab::Today, "page-place-today").show(content);
@@ -60,19 +59,13 @@ async fn today(context: PageContext) -> PageResult {
         name = bdi(first_name),
         named = u64::from(!first_name.is_empty()),
         count = pressing,
-        news = news.len()
+        news = agenda.open.len()
     );
     let holdings = lent.by_company();
-    // The title counts what needs the person, so other news has a heading of its own.
-    let (needs, others) = news.split_at(news.partition_point(|item| item.rank.is_pressing()));
     let first = html! {
         (doubts)
-        (listed(needs, NEEDS_SHOWN))
+        (agenda.render(&context))
         (all_asks(&asks))
-        @if pressing > 0 && !others.is_empty() {
-            h2 { (msg!("page-today-also", count = others.len())) }
-        }
-        (listed(others, NEEDS_SHOWN))
         (notes)
         @if !is_complete {
             p.soft { (say("page-today-incomplete")) " " (link_to("/", "page-look-again")) }
@@ -82,7 +75,7 @@ async fn today(context: PageContext) -> PageResult {
         div.top { p.soft { (locale().today()) } h1 { (greeting) } }
         @if is_alone {
             (first)
-            @if is_complete { (aside("page-today-nothing-else")) }
+            @if is_complete && !agenda.has_put_off() { (aside("page-today-nothing-else")) }
             (ways)
         } @else {
             div.sides {
@@ -109,20 +102,6 @@ async fn today(context: PageContext) -> PageResult {
             }
         }
     })
-}
-
-/// Renders the first items, and folds the rest away.
-pub fn listed(items: &[Item], most: usize) -> Markup {
-    let (shown, rest) = items.split_at(items.len().min(most));
-    html! {
-        @if !shown.is_empty() { (news::list(shown)) }
-        @if !rest.is_empty() {
-            details {
-                summary { (msg!("page-today-more", count = rest.len())) }
-                (news::list(rest))
-            }
-        }
-    }
 }
 
 /// The news of all sources that answer in time, and whether all did.

@@ -21,7 +21,7 @@ use futures::future::join_all;
 use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
-use crate::framework::{Item, NEAR, Page, Rank, Reader, company_path, parts::*, time};
+use crate::framework::{Item, NEAR, Page, Rank, Reader, agenda::Agenda, company_path, parts::*, time};
 
 /// A company that asks again within this time gets no second notification.
 const QUIET: Duration = Duration::from_secs(10 * 60);
@@ -88,6 +88,7 @@ impl Page {
             let answers = self.locale().scope(async { join_all(self.features().news(&reader)).await }).await;
             let is_complete = answers.iter().all(Result::is_ok);
             let items = answers.into_iter().flatten().flatten().chain(ending).collect();
+            let items = self.locale().scope(Agenda::of(&reader, items)).await.open;
             let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
             let chosen = told.choose(items, is_complete, last.is_none_or(|last| now >= last.after(WEEK)));
             if chosen.iter().any(|item| !item.rank.is_pressing()) {
@@ -177,11 +178,10 @@ struct Told {
 }
 
 impl Told {
-    /// Returns what to notify now: all new pressing items, and the best of the rest if a week has passed. If a source
+    /// Returns what to notify now: all new pressing items, and the first of the rest if a week has passed. If a source
     /// failed, `items` is incomplete, and weekly news that it lacks may still be current.
     fn choose(&mut self, mut items: Vec<Item>, is_complete: bool, mut is_week_over: bool) -> Vec<Item> {
         let (pressing, mut weekly) = (take(&mut self.pressing), take(&mut self.weekly));
-        items.sort_by_key(|item| item.rank);
         items.retain(|item| {
             let Some((title, line)) = &item.notice else { return false };
             if item.rank.is_pressing() {
@@ -212,7 +212,7 @@ mod tests {
         let mut told = Told::default();
         let mut choose = |is_week_over| {
             let items =
-                [Rank::Dearer, Rank::Renews, Rank::Due].map(|rank| item(rank).notice(String::new(), String::new()));
+                [Rank::Due, Rank::Renews, Rank::Dearer].map(|rank| item(rank).notice(String::new(), String::new()));
             let items = items.into_iter().chain([item(Rank::Figure)]).collect();
             told.choose(items, true, is_week_over).iter().map(|item| item.rank).collect::<Vec<_>>()
         };

@@ -79,7 +79,7 @@ fn story(habits: u8) {
         see(&format!("/{screen}"), &format!("shop-{screen}"));
     }
     browser.go("/");
-    browser.follow(".needs button");
+    browser.follow(".needs form[action*='/gone'] button");
     assert!(shop.items("downloads").is_empty());
 
     browser.go(ana.does("open --print")["url"].as_str().unwrap());

@@ -3,45 +3,103 @@
 use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments};
 use allod_client::ClientError;
 use allod_core::finance::days_between;
-use allod_messages::bills::Worded;
-use maud::{Render, html};
+use allod_messages::{bills::Worded, insights::figures::number};
+use itertools::Itertools;
+use maud::{Markup, Render, html};
+use rust_decimal::Decimal;
 
 use crate::framework::{Item, Rank, Reader, parts::*, time};
 
-/// A bill is on Today from a week before its due day, so that one visit a week misses none, until two weeks after.
+/// A bill is pressing from a week before its due day, so that one visit a week misses none, until two weeks after.
 /// From then on it is only counted.
 const DUE_DAYS: std::ops::RangeInclusive<i64> = -14..=7;
 /// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
 const NEW_AGE_MAX_DAYS: i64 = 45;
-/// How many bills of each sort get a line of their own.
-const NAMED_MAX: usize = 3;
+/// A bill without a warning is listed from this many days before its due day.
+const AHEAD_DAYS: i64 = 31;
+/// How many bills of each sort get a line of their own. Those with a warning are a sort, so they displace no others.
+const NAMED_MAX: usize = 20;
+const DUE: &str = "/documents?due=true";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListDocuments::new().current(true)).await?;
     let locale = locale();
-    let (mut due, mut new): (Vec<_>, Vec<_>) = all.iter().map(|one| Worded::new(one, &locale)).partition(is_pressing);
-    let is_overdue = |bill: &&Worded<'_>| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start());
-    let overdue = new.iter().filter(is_overdue).count();
-    new.retain(is_new);
-    // A stranger must not push a real bill out of sight.
-    due.sort_by_key(|bill| (!bill.warnings.is_empty(), bill.due_day()));
-    new.sort_by_key(|bill| !bill.warnings.is_empty());
-
-    let mut items: Vec<Item> = due.iter().take(NAMED_MAX).map(|bill| due_item(reader, bill)).collect();
-    let new_item = |bill| item(bill, Rank::NewBill, "documents-news-new", Some("documents-notice-new"));
-    items.extend(new.iter().take(NAMED_MAX).map(new_item));
-    let more_due =
-        due.len().saturating_sub(NAMED_MAX) + overdue - new.iter().take(NAMED_MAX).filter(is_overdue).count();
-    let more_new = new.len().saturating_sub(NAMED_MAX);
-    let waiting = all.iter().filter(|one| one.waiting).count();
-    for (count, rank, title, line, link) in [
-        (more_due, Rank::Waits, "documents-news-more-due", "documents-news-see", "/documents?due=true"),
+    let bills = all.iter().map(|one| Worded::new(one, &locale)).sorted_by_key(|bill| bill.due_day());
+    let (sound, doubtful): (Vec<_>, Vec<_>) = bills.partition(|bill| bill.warnings.is_empty());
+    let mut items = Vec::from_iter(summary(&sound, &doubtful));
+    let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
+    for bills in [&sound, &doubtful] {
+        let (mut due, mut new) = (0, 0);
+        for bill in bills {
+            let is_ahead = is_to_pay(bill) && days_left(bill).is_some_and(|days| (0..=AHEAD_DAYS).contains(&days));
+            if (is_pressing(bill) || is_ahead) && due < NAMED_MAX {
+                due += 1;
+                items.push(item(reader, bill));
+            } else if is_new(bill) && !is_pressing(bill) && new < NAMED_MAX {
+                new += 1;
+                items.push(item(reader, bill));
+            } else if is_ahead || days_left(bill).is_some_and(|days| days <= *DUE_DAYS.end()) {
+                more_due.push(bill);
+            } else if is_new(bill) {
+                more_new.push(bill);
+            }
+        }
+    }
+    let waiting = sound.iter().chain(&doubtful).filter(|one| one.waiting).collect();
+    for (bills, rank, title, line, link) in [
+        (more_due, Rank::Due, "documents-news-more-due", "documents-news-see", DUE),
         (more_new, Rank::NewBill, "documents-news-more-new", "documents-news-see", "/documents"),
         (waiting, Rank::Waits, "documents-news-waiting", "documents-waiting-why", "/documents?waiting=true"),
     ] {
-        items.extend((count > 0).then(|| Item::new(rank, msg!(title, count), link, line)));
+        let item = Item::new(rank, msg!(title, count = bills.len()), link, line).done_as("page-today-ignore");
+        items.extend((!bills.is_empty()).then(|| item.cause(bills.iter().map(|bill| bill.id()).join(" "))));
     }
     Ok(items)
+}
+
+/// Says what is to pay within a week, overdue bills included. A bill with a warning is in no total.
+fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
+    sound.iter().chain(doubtful).find(|bill| bill.state == BillState::Due)?;
+    let (today, last) = (locale().day_ahead(0), locale().day_ahead(*DUE_DAYS.end()));
+    let is_owed = |bill: &&Worded<'_>| {
+        let is_in_time = |due| due <= last && (today <= due || days_left(bill).is_some());
+        bill.state == BillState::Due && bill.due_day().is_some_and(is_in_time)
+    };
+    let (debited, to_pay): (Vec<&Worded<'_>>, Vec<_>) =
+        sound.iter().filter(is_owed).partition(|bill| bill.direct_debit);
+    let late = to_pay.iter().filter(|bill| bill.due_day() < Some(today)).count();
+    let unchecked = doubtful.iter().filter(is_owed).count();
+    let line = html! {
+        @if !to_pay.is_empty() { (msg!("documents-week-pay", amount = total(&to_pay), count = to_pay.len())) " " }
+        @if late > 0 { (msg!("documents-week-late", count = late)) " " }
+        @if !debited.is_empty() { (msg!("documents-week-debited", amount = total(&debited))) " " }
+        @if unchecked > 0 { (msg!("documents-week-check", count = unchecked)) }
+        @if to_pay.len() + debited.len() + unchecked == 0 { (say("documents-week-none")) }
+    };
+    Some(Item::new(Rank::Summary, "documents-week", DUE, line))
+}
+
+/// The field that says how much is to pay.
+fn owed_field(bill: &Worded<'_>) -> &'static str {
+    if bill.payable.is_some() && bill.state == BillState::Due { "payable" } else { "amount" }
+}
+
+fn owed(bill: &Worded<'_>) -> Decimal {
+    number(bill.value(owed_field(bill)).unwrap_or_default())
+}
+
+/// Adds up each currency, and says so if a part of the total is a guess.
+fn total(bills: &[&Worded<'_>]) -> Markup {
+    let amounts = bills.iter().map(|bill| (bill.currency.as_deref().unwrap_or_default(), owed(bill)));
+    let sums = amounts.into_grouping_map().fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
+    let value = bold(some_of(sums.into_iter().sorted().map(|(currency, sum)| locale().money(sum, currency))));
+    let is_guess = |bill: &&Worded<'_>| bill.is_guessed(owed_field(bill)) || bill.is_guessed("direct_debit");
+    if bills.iter().any(is_guess) { say(msg!("documents-guessed", value)) } else { value }
+}
+
+/// Whether Allod may ask the user to pay it. One that seems to be a direct debit could get paid twice.
+fn is_to_pay(bill: &Worded<'_>) -> bool {
+    bill.state == BillState::Due && bill.warnings.is_empty() && !bill.direct_debit
 }
 
 /// The days until its due day, unless it is sure that the user need not pay it.
@@ -60,33 +118,39 @@ fn is_new(bill: &Worded<'_>) -> bool {
     let came = time(&bill.received).and_then(|at| bill.locale.local_date(at));
     let written = bill.date.as_ref().or(bill.due.as_ref()).and_then(|date| date.parse().ok());
     bill.is_bill_or_credit()
+        && !(bill.marked_paid || bill.is_settled())
         && came.is_some_and(|day| age(day) <= DOCUMENT_NEW_DAYS)
         && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
 }
 
-fn item(bill: &Worded<'_>, rank: Rank, title: &str, notice: Option<&'static str>) -> Item {
-    let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line());
-    if let Some(amount) = bill.shown("amount") {
-        item = item.end(amount.render());
+fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
+    let (rank, title, notice) = match (is_pressing(bill), is_to_pay(bill)) {
+        (true, true) => (Rank::Due, "documents-news-due", Some("documents-notice-due")),
+        (true, false) => (Rank::Waits, "documents-news-check", None),
+        _ if is_new(bill) => (Rank::NewBill, "documents-news-new", Some("documents-notice-new")),
+        _ => (Rank::NewBill, "documents-news-due", None),
+    };
+    let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line())
+        .deadline(days_left(bill).and(bill.due_day()))
+        .money(if bill.state == BillState::Paid { Decimal::ZERO } else { owed(bill) })
+        .cause(bill.warning_ids().join(" "))
+        // "Done" could be taken for "paid".
+        .done_as("page-today-ignore");
+    if let Some(amount) = bill.shown(owed_field(bill)) {
+        item = item.end(bold(amount.render()));
+    }
+    if is_to_pay(bill) {
+        item = item.lasting().action_form(html! {
+            form method="post" action=(reader.to(bill.path() + "/paid")) {
+                (hidden_field("then", "/"))
+                (main_button("documents-mark-paid"))
+            }
+        });
     }
     match notice {
         // A notification has no room for a warning, so a bill with one gets none.
-        Some(id) if bill.warnings.is_empty() => item.notice(id, "documents-notice-line"),
-        _ => item,
+        _ if !bill.warnings.is_empty() => item.doubtful(),
+        Some(id) => item.notice(id, "documents-notice-line"),
+        None => item,
     }
-}
-
-fn due_item(reader: &Reader, bill: &Worded<'_>) -> Item {
-    // Calling a bill due that seems to be a direct debit could get it paid twice.
-    if !bill.warnings.is_empty() || bill.direct_debit {
-        let look = second_button_to(bill.path(), "documents-look");
-        return item(bill, Rank::Waits, "documents-news-check", None).actions(look);
-    }
-    let paid = html! {
-        form method="post" action=(reader.to(bill.path() + "/paid")) {
-            (hidden_field("then", "/"))
-            (second_button("documents-mark-paid"))
-        }
-    };
-    item(bill, Rank::Due, "documents-news-due", Some("documents-notice-due")).actions(paid)
 }

@@ -84,7 +84,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |left: &UnsubscribedJson| {
         let title = msg!("unsubscribe-goes-on", name = &left.company);
         Item::new(Rank::Dearer, title, company_path(&left.id), since(left))
-            .actions(objection(&left.id))
+            .action_form(objection(&left.id))
+            .cause(left.goes_on.unwrap_or_default())
             .notice("insights-notice", "unsubscribe-notice")
     };
     Ok(all.iter().map(item).collect())

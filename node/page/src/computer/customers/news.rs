@@ -33,7 +33,7 @@ pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>
 
 fn proposals(count: usize) -> Item {
     let (title, line) = (say_text(msg!("customers-propose", count)), "customers-propose-how");
-    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line).notice(title, line)
+    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line).cause(count).lasting().notice(title, line)
 }
 
 fn request(request: &DueRequestJson) -> Item {
@@ -41,10 +41,13 @@ fn request(request: &DueRequestJson) -> Item {
     let (rank, id) =
         if due <= now { (Rank::Overdue, "customers-request-late") } else { (Rank::Due, "customers-request-due") };
     // The deadline is the last second of a day in UTC, which is the next day further east.
-    let line = say_text(msg!(id, day = locale().date(due.before(Duration::from_secs(12 * 3_600)))));
+    let noon = due.before(Duration::from_secs(12 * 3_600));
+    let line = say_text(msg!(id, day = locale().date(noon)));
     let title = msg!("customers-request", who = name(&locale(), &request.who));
     let said = html! { span.late[rank == Rank::Overdue] { (line) } };
-    let item = Item::new(rank, title, on_shard(request.shard, &format!("/requests/{}", request.request)), said);
+    let item = Item::new(rank, title, on_shard(request.shard, &format!("/requests/{}", request.request)), said)
+        .deadline(locale().local_date(noon))
+        .lasting();
     if due < now.after(NEAR) { item.notice("customers-request-notice", line) } else { item }
 }
 
@@ -67,7 +70,8 @@ fn download(reader: &Reader, download: &DownloadJson) -> Item {
     let id = &download.download;
     let title = msg!("downloads-delete", file = &download.file);
     Item::new(Rank::Waits, title, format!("/downloads#{id}"), why_to_delete(download))
-        .actions(gone_button(&reader.to(format!("/downloads/{id}/gone")), download))
+        .lasting()
+        .action_form(gone_button(&reader.to(format!("/downloads/{id}/gone")), download))
         .notice("downloads-notice", "downloads-notice-why")
 }
 
@@ -78,7 +82,7 @@ fn purges(held: &HeldPurgesJson) -> Item {
     let why = msg!("customers-held-why", systems = all_names(&held.systems), since = locale().since(since));
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
     let line = html! { span data-wait[!is_stuck] { (why) } };
-    let item = Item::new(Rank::Waits, title, "/customers", line);
+    let item = Item::new(Rank::Waits, title, "/customers", line).lasting();
     if is_stuck { item.notice("customers-held-notice", "customers-held-notice-why") } else { item }
 }
 

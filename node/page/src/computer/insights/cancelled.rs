@@ -1,7 +1,10 @@
 //! Contracts that the user cancelled, and the warning that a payment followed.
 
 use allod_api::CancelledJson;
-use allod_messages::{insights::figures::warning, rights::path};
+use allod_messages::{
+    insights::figures::{day, warning},
+    rights::path,
+};
 use maud::{Render, html};
 
 use super::amounts::{date, is_within};
@@ -21,15 +24,17 @@ pub fn dates(cancelled: &CancelledJson) -> String {
 /// Returns a news item for each contract that is ending, or that was paid after its end.
 pub fn news(all: &[CancelledJson]) -> Vec<Item> {
     let item = |one: &CancelledJson| {
-        if one.debit.as_ref().is_some_and(|debit| is_within(&debit.date, DEBIT_DAYS)) {
+        if let Some(debit) = one.debit.as_ref().filter(|debit| is_within(&debit.date, DEBIT_DAYS)) {
             let line = html! { (dates(one)) " " (say("insights-debit-check")) };
             let item = Item::new(Rank::Waits, warning(&locale(), one)?.render(), path(&one.request), line);
-            return Some(item.notice("insights-notice-debit", "insights-debit-check"));
+            return Some(
+                item.money(&debit.amount).cause(&debit.date).notice("insights-notice-debit", "insights-debit-check"),
+            );
         }
         let is_ending = one.last_day.as_ref().is_some_and(|last| is_within(last, 0));
         let title = msg!("insights-cancelled", name = &one.company);
-        (is_ending || is_within(&one.sent, CANCELLED_DAYS))
-            .then(|| Item::new(Rank::Ends, title, path(&one.request), dates(one).render()))
+        let item = Item::new(Rank::Ends, title, path(&one.request), dates(one).render()).cause(&one.sent);
+        (is_ending || is_within(&one.sent, CANCELLED_DAYS)).then(|| item.deadline(one.last_day.as_deref().map(day)))
     };
     all.iter().filter_map(item).collect()
 }

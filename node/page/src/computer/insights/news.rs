@@ -35,8 +35,9 @@ const RENEWS_DAYS: i64 = 45;
 const DEARER_DAYS: i64 = 35;
 /// After this many days without a payment, Today asks for a newer statement.
 const STALE_DAYS: i64 = 14;
-/// The kind of the records that say which renewals the user wants.
-pub const KEPT: &str = "renewal";
+/// The kind of the records in which earlier versions noted the renewals that the user wants.
+const KEPT: &str = "renewal";
+const CONTRACTS: &str = "/insights/renews";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let overview = reader.call(ShowInsights::new()).await?;
@@ -50,17 +51,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut news = Vec::new();
     for contract in overview.contracts.iter().filter(|one| renews_within(&locale(), one, RENEWS_DAYS) && !is_kept(one))
     {
-        let actions = html! {
-            (end_it(contract))
-            form method="post" action=(reader.to("/insights/renews")) {
-                (hidden_field("name", &contract.group))
-                (hidden_field("date", &contract.to))
-                button.plain { (say("insights-keep")) }
-            }
-            (not_a_contract_button(reader, contract))
-        };
+        let item = renewal(contract).action_form(end_it(contract)).actions(not_a_contract_button(reader, contract));
         let line = msg!("insights-notice-renews", day = date(&contract.to));
-        news.push(renewal(contract).actions(actions).notice("insights-notice", line));
+        news.push(item.done_as("insights-keep").notice("insights-notice", line));
     }
     for rise in rises(reader, &overview.contracts, DEARER_DAYS) {
         news.push(rise.notice("insights-notice", "insights-notice-dearer"));
@@ -79,9 +72,36 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 (used(&locale(), &meter.group, amount, day(&meter.last)), say_text("insights-one-year"))
             }
         };
-        news.push(Item::new(Rank::Figure, title.render(), "/insights/energy", line.render()));
+        news.push(Item::new(Rank::Figure, title.render(), "/insights/energy", line.render()).cause(&meter.last));
     }
+    news.extend(summary(&overview.contracts));
     Ok(news)
+}
+
+/// Says which regular payments are expected within a week, and which longer contract renews next.
+fn summary(contracts: &[ContractJson]) -> Vec<Item> {
+    let coming = contracts.iter().filter(|one| one.cancelled.is_none() && is_within(&one.to, 0));
+    let coming = coming.sorted_by_key(|one| &one.to).collect_vec();
+    let name = |one: &ContractJson| name_link(charges_path(&one.group), &one.group);
+    let week = coming.iter().filter(|one| day(&one.to) <= locale().day_ahead(7));
+    let sums = week.clone().map(|one| (&one.unit, number(&one.value))).into_grouping_map().sum();
+    let mut items = Vec::new();
+    if !sums.is_empty() {
+        let amount = all_of(sums.into_iter().sorted().map(|(unit, sum)| locale().money(sum, unit)));
+        let names = some_of(week.unique_by(|one| &one.group).map(|one| name(one)));
+        let line = msg!("insights-coming-week", amount, names);
+        items.push(Item::new(Rank::Summary, "insights-coming", CONTRACTS, line));
+    }
+    if let Some(next) = coming.iter().find(|one| renews_within(&locale(), one, i64::MAX)) {
+        let when = msg!("insights-renews-on", amount = money(&next.value, &next.unit), day = date(&next.to));
+        items.push(Item::new(
+            Rank::Summary,
+            "insights-next-renewal",
+            CONTRACTS,
+            html! { (name(next)) ", " (when) "." },
+        ));
+    }
+    items
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
@@ -103,10 +123,11 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         " " (link_to("/insights", "page-import-spending")) "."
     };
     if !is_within(&first.to, STALE_DAYS) {
-        let line = html! { (title) ". " (line) " " (link_to("/import", "insights-stale")) };
-        return Some(Item::new(Rank::Figure, msg!("insights-stale-title", day = date(&first.to)), "/import", line));
+        let line = html! { (title) ". " (line) };
+        let item = Item::new(Rank::Figure, msg!("insights-stale-title", day = date(&first.to)), "/import", line);
+        return Some(item.action("/import", "insights-stale").cause(&first.to));
     }
-    Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line))
+    Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line).cause(&first.value))
 }
 
 pub fn end_it(contract: &ContractJson) -> Markup {
@@ -133,7 +154,12 @@ pub fn renewal(contract: &ContractJson) -> Item {
     let on = |id: &str, day| msg!(id, amount = money(&contract.value, &contract.unit), day = date(day), months);
     let title = msg!("insights-renews", name = &contract.group, months);
     let line = html! { (on("insights-renews-why", &contract.from)) (hint(contract)) };
-    Item::new(Rank::Renews, title, charges_path(&contract.group), line).end(on("insights-renews-on", &contract.to))
+    Item::new(Rank::Renews, title, charges_path(&contract.group), line)
+        .end(on("insights-renews-on", &contract.to))
+        .deadline(day(&contract.to))
+        .money(&contract.value)
+        .cause(&contract.from)
+        .caveat("insights-renews-guessed")
 }
 
 /// Returns the contracts whose price rose in the last `days`, the latest first.
@@ -143,7 +169,9 @@ pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64) -> Vec<I
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &contract.group);
         let line = html! { (rise(&locale(), contract)?) (hint(contract)) };
-        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line);
+        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line)
+            .money(more)
+            .cause(contract.since.as_ref()?);
         let item = item.actions(html! { (compare(contract)) (not_a_contract_button(forms, contract)) });
         Some(item.end(msg!("insights-dearer-by", amount = locale().money(more, &contract.unit))))
     };

@@ -9,6 +9,7 @@ use allod_messages::{
     letters::wording,
     rights::{path, standing},
 };
+use itertools::Itertools;
 use maud::{Render, html};
 
 use crate::framework::{
@@ -46,7 +47,8 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
     };
     let (title, line) = (wording::say(view, lang, id, reply.day()), wording::say(view, lang, line, reply.day()));
     let link = format!("{}#replies", path(&proceeding.request));
-    let item = Item::new(rank, title.render(), link, line.render());
+    let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
+    let item = if reply.is_doubtful() { item.doubtful() } else { item };
     Some(if reply.kind == ReplyKind::Reply { item.notice(title, line) } else { item })
 }
 
@@ -65,7 +67,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
         let title = msg!("letter-drafts", count = unsent.len());
-        Item::new(Rank::Waits, title, "/requests", html! { (some_names(&unsent)) "." })
+        Item::new(Rank::Waits, title, "/requests", html! { (some_names(&unsent)) "." }).cause(unsent.iter().join(" "))
     });
     let item = |request: &RequestJson, has_mail: bool| {
         let next = request.next.as_ref()?;
@@ -82,7 +84,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         };
         let (title, link) = (standing(&locale(), request), path(&request.request));
         if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
-            let item = Item::new(Rank::Overdue, title.render(), link, note.render());
+            let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
             return Some(item.notice(title, "letter-next-send"));
         }
         let line = letter
@@ -90,7 +92,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .and_then(|letter| wording::advice(letter, lang()));
         let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
         let line = line.unwrap_or_else(|| say_text(silence));
-        let item = Item::new(rank, title.render(), link, line.render());
+        let item = Item::new(rank, title.render(), link, line.render()).cause(&next.what);
+        // A day that a company has missed is no deadline of the user's.
+        let due = letter.map_or_else(|| locale().local_date(on), |letter| Some(letter.standing.next_on.date()));
+        let item = match rank {
+            Rank::Due | Rank::Ends => item.deadline(due),
+            // "Done" could be taken for "sent".
+            _ => item.done_as("page-today-ignore"),
+        };
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
             Rank::Overdue if next.what != NextStep::Remind => item.notice(line, title),

@@ -27,7 +27,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 fn waiting(selling: &SellingJson) -> Option<Item> {
     let (title, line) = (say_text(msg!("offers-today-wishes", count = selling.unanswered)), "offers-today-how");
-    let item = Item::new(Rank::Waits, title.render(), format!("{WISHES}?from=customers"), line);
+    let item = Item::new(Rank::Waits, title.render(), format!("{WISHES}?from=customers"), line).lasting();
     (selling.unanswered > 0).then(|| item.notice(title, line))
 }
 

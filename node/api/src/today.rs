@@ -1,0 +1,26 @@
+//! The items of Today that the person marked as done or put off.
+
+use crate::{DoneJson, Items};
+
+operations! {
+    /// The items that are done or put off.
+    GET "/v1/today/hidden" ListHiddenItems -> Items<HiddenItemJson>;
+
+    /// Takes an item off Today, and changes nothing else. Its id is 16 hexadecimal digits, which the page derives from
+    /// its cause.
+    POST "/v1/today/hidden/{id}" HideItem[id] {
+        /// The day on which it comes back, such as `2027-03-01`. Without one, it is done.
+        until: Option<String>,
+        /// Puts it back now.
+        undo: bool,
+    } -> DoneJson;
+}
+
+json_structs! {
+    /// An item that is done or put off.
+    pub struct HiddenItemJson {
+        item: String,
+        /// The day on which it comes back. Absent if it is done.
+        until?: Option<String>,
+    }
+}

@@ -1,0 +1,70 @@
+//! Routes under `/v1/today`, which remember the items that are done or put off.
+
+use allod_api::{Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems};
+use allod_protocol::model::codec::Coded;
+use serde::{Deserialize, Serialize};
+
+use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::Row};
+
+/// This is enough for years of use. Beyond it the oldest mark goes, which can only bring an item back.
+const MARKS_MAX: usize = 1_000;
+
+/// The digest of each item, with the day on which it comes back. The newest is first.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Marks(Vec<(u64, Option<String>)>);
+
+impl Coded for Marks {}
+
+impl Row for Marks {
+    const NAME: &'static str = "today.hidden";
+}
+
+impl Marks {
+    fn remove(&mut self, item: u64) {
+        self.0.retain(|(known, _)| *known != item);
+    }
+
+    fn add(&mut self, item: u64, until: Option<Day>, today: Day) {
+        self.remove(item);
+        // A mark is dropped once its item is back.
+        self.0.retain(|(_, until)| until.as_deref().and_then(Day::parse).is_none_or(|day| today.since(day) <= 0));
+        self.0.insert(0, (item, until.map(|day| day.date().to_string())));
+        self.0.truncate(MARKS_MAX);
+    }
+}
+
+pub fn routes() -> Routes {
+    routes!("today", [list_hidden_items, hide_item])
+}
+
+async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenItemJson>> {
+    let Marks(marks) = api.row().await?;
+    Ok(marks.into_iter().map(|(item, until)| HiddenItemJson { item: format!("{item:016x}"), until }).collect())
+}
+
+async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<DoneJson> {
+    let item = u64::from_str_radix(&id, 16).map_err(|_| bad_parameter("id", "is not the id of an item"))?;
+    let until = until.map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day"))).transpose()?;
+    let today = Day::of(api.now());
+    api.change_row(move |marks: &mut Marks| if undo { marks.remove(item) } else { marks.add(item, until, today) })
+        .await?;
+    Ok(DoneJson::done())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn marks_that_have_run_out_go_first_and_then_the_oldest() {
+        let (mut marks, today) = (Marks::default(), Day::parse("2031-01-06").unwrap());
+        marks.add(0, None, today);
+        marks.add(1, Some(today.plus(1)), today);
+        marks.add(2, None, today.plus(2));
+        assert_eq!(marks.0, [(2, None), (0, None)]);
+        for item in (3..).take(MARKS_MAX - 1) {
+            marks.add(item, None, today);
+        }
+        assert_eq!((marks.0.len(), marks.0.last()), (MARKS_MAX, Some(&(2, None))));
+    }
+}

@@ -1,0 +1,155 @@
+//! Tests of Today's list as the days pass: its order, "Done" and "Later", and what a stranger can do to it.
+
+use std::fs;
+
+use allod_tests::process::{Engine, Node, World, eventually, pair, until};
+use jiff::{Span, civil::Date};
+
+use crate::{
+    bills::{ACCOUNT, OTHER_ACCOUNT, day, invoice},
+    insights::{bring_statement, clock_at, enter, household},
+};
+
+/// Today's HTML, once all sources have answered.
+pub struct Today(String);
+
+impl Today {
+    pub fn of(node: &Node) -> Self {
+        let mut page = enter(node);
+        Self(eventually("all the news", 60, || Some(page.get("/").body).filter(|body| !body.contains("Refresh"))))
+    }
+
+    /// The HTML of each item that is not folded.
+    fn items(&self) -> Vec<&str> {
+        let unfolded = self.0.split("</details>").filter_map(|part| part.split("<details").next());
+        let items = unfolded.flat_map(|part| part.split("<li>")).filter_map(|item| item.split("</li>").next());
+        items.filter(|item| item.contains("id=\"item-")).collect()
+    }
+
+    /// Whether the list has such an item, folded or not.
+    pub fn lists(&self, words: &str) -> bool {
+        self.0.split("id=\"item-").skip(1).any(|item| text(between(item, ">", "</h2>")).contains(words))
+    }
+
+    fn item(&self, words: &str) -> &str {
+        let found = self.items().into_iter().find(|item| text(item).contains(words));
+        found.unwrap_or_else(|| panic!("{words} is not in sight: {}", text(&self.0)))
+    }
+
+    /// Where an item's "Done" and "Later" are sent.
+    pub fn path(&self, words: &str) -> String {
+        format!("/today/{}", between(self.item(words), "action=\"/today/", "?"))
+    }
+
+    pub fn put_off(&self, node: &Node, words: &str) {
+        let until = between(self.item(words), "name=\"until\" value=\"", "\"");
+        enter(node).submit("/", &self.path(words), &format!("until={until}"));
+    }
+
+    #[track_caller]
+    fn begins_with(&self, titles: &[&str]) {
+        let items = Vec::from_iter(self.items().into_iter().map(text));
+        assert!(titles.iter().enumerate().all(|(place, title)| items[place].contains(title)), "{items:#?}");
+    }
+
+    #[track_caller]
+    pub fn says(&self, words: &str, times: usize) {
+        assert_eq!(text(&self.0).matches(words).count(), times, "{}", text(&self.0));
+    }
+}
+
+fn between<'t>(html: &'t str, start: &str, end: &str) -> &'t str {
+    html.split_once(start).and_then(|(_, rest)| rest.split(end).next()).unwrap_or_else(|| panic!("no {start}: {html}"))
+}
+
+fn text(html: &str) -> String {
+    html.split(['<', '>']).step_by(2).collect()
+}
+
+/// Imports a bill, and returns its record.
+fn import_bill(world: &World, node: &Node, seller: &str, total: &str, due: Date, account: &str) -> String {
+    let (file, written) = (world.place().join("bill.pdf"), due.saturating_sub(Span::new().days(20)));
+    fs::write(&file, invoice(seller, total, total, [written, due], account).factur_x()).unwrap();
+    node.does(&format!("import {} --yes", file.display()));
+    let bill = node.items("documents").into_iter().find(|bill| bill["reference"] == total).unwrap();
+    bill["document"].as_str().unwrap().to_owned()
+}
+
+fn on(node: &mut Node, day: &str) -> Today {
+    node.stop();
+    node.environment = clock_at(day);
+    node.start();
+    Today::of(node)
+}
+
+#[test]
+fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
+    let world = World::new(Engine::Sled);
+    let Some(mut ana) = household(&world) else { return };
+    let [water, _, _] =
+        [("Belvoir", "64.20", "2031-01-12"), ("Perrin", "211.88", "2031-01-12"), ("Tilleul", "15.00", "2031-02-20")]
+            .map(|(seller, total, due)| {
+                let bill = import_bill(&world, &ana, seller, total, due.parse().unwrap(), ACCOUNT);
+                ana.does(&format!("documents confirm {bill} --yes"));
+                bill
+            });
+    bring_statement(&world, &ana, "2031-01-05;PRLV SEPA ONDELLE REF 20311;-26,99;EUR\n");
+    let today = Today::of(&ana);
+    today.begins_with(&["Perrin is due", "Belvoir is due", "Ondelle: price went up"]);
+    today.says("€276.08 for 2 bills", 1);
+    today.says("Next renewalSalle Ourcq, about €390.00 on 1 March", 1);
+
+    today.put_off(&ana, "Perrin");
+    let rise = today.path("price went up");
+    for (form, is_listed) in [("", false), ("undo=yes", true), ("until=soon", true), ("", false)] {
+        enter(&ana).submit("/", &rise, form);
+        assert_eq!(Today::of(&ana).lists("price went up"), is_listed, "{form}");
+    }
+    // A bill is finished only by paying it, and what is put off is still owed.
+    enter(&ana).submit("/", &today.path("Belvoir"), "");
+    let today = on(&mut ana, "2031-01-08");
+    today.begins_with(&["Belvoir is due"]);
+    today.says("€276.08 for 2 bills", 1);
+    assert!(!today.lists("Perrin") && !today.lists("price went up"));
+
+    enter(&ana).submit("/", &today.path("Belvoir"), "until=2032-01-01");
+    let today = on(&mut ana, "2031-01-11");
+    today.begins_with(&["Perrin is due", "Belvoir is due"]);
+    assert!(!today.item("Perrin").contains("Later"));
+    ana.does(&format!("documents paid {water}"));
+    bring_statement(&world, &ana, "2031-01-11;VIR SEPA PERRIN;-211,88;EUR\n");
+
+    let today = on(&mut ana, "2031-02-06");
+    today.begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
+    assert!(!today.lists("Perrin") && !today.lists("Belvoir") && !today.lists("more bill"));
+    assert!(!today.lists("price went up"));
+    bring_statement(&world, &ana, "2031-02-05;PRLV SEPA ONDELLE REF 20312;-28,99;EUR\n");
+    assert!(Today::of(&ana).lists("Ondelle: price went up"), "a second rise is a new cause");
+
+    on(&mut ana, "2031-02-22").begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
+    bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
+    Today::of(&ana).begins_with(&["Salle Ourcq renews"]);
+    let today = on(&mut ana, "2031-03-14");
+    today.says("Nothing needs your attention", 1);
+    assert!(!today.lists("renews") && !today.lists("bill") && !today.lists("price went up"));
+}
+
+#[test]
+fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let real =
+        ["10.00", "20.00", "30.00", "40.00"].map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
+    ana.does(&format!("documents confirm {} --yes", real[0]));
+    pair(&shop, &ana);
+    for (number, detail) in ["phone", "email", "street", "postcode"].into_iter().enumerate() {
+        import_bill(&world, &ana, "Recouvrement", &format!("9999{number}.00"), day(-1), OTHER_ACCOUNT);
+        shop.does(&format!("ask ana contact/me/{detail} --purpose care"));
+    }
+    until("all asks have arrived", 60, || ana.items("asks").len() == 4);
+
+    let today = Today::of(&ana);
+    today.begins_with(&["€40.00", "€30.00", "€20.00", "€10.00", "shop asks", "shop asks", "shop asks", "Check a bill"]);
+    today.says("€100.00 for 4 bills. 4 bills need checking first", 1);
+    today.says("See 2 more", 1);
+}
