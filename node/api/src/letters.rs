@@ -3,13 +3,14 @@
 mod day;
 mod mail;
 mod notice;
+mod own_reply;
 mod proceeding;
 
 use std::time::Duration;
 
 use allod_formats::text::plain;
 
-pub use self::{day::*, mail::*, notice::*, proceeding::*};
+pub use self::{day::*, mail::*, notice::*, own_reply::*, proceeding::*};
 use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};
 
 /// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its own limit.

@@ -7,4 +7,6 @@ mod store;
 
 pub use allod_protocol::record::files::ORIGINAL;
 
-pub use self::store::{after_removal, fingerprint, is_named, keep_tidy, put, put_answer, remove_unnamed, wake};
+pub use self::store::{
+    StoredFile, after_removal, find, fingerprint, is_named, keep_tidy, put, put_answer, read, remove_unnamed, wake,
+};

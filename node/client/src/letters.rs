@@ -203,6 +203,15 @@ async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, Clie
     Ok(client.upload(UploadFile::new(safe_name(name)), Body::whole(bytes.clone())).await?.record)
 }
 
+/// The bytes of a stored file.
+pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
+    let (mut download, mut bytes) = (client.download(DownloadFile::new(fingerprint)).await?, Vec::new());
+    while let Some(piece) = download.next().await? {
+        bytes.extend_from_slice(&piece);
+    }
+    Ok(bytes)
+}
+
 /// The name and the bytes of a file that was kept.
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
     let fields = client.call(ReadFields::new([record])).await?;
@@ -212,10 +221,7 @@ pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), Cl
     };
     let mut bytes = Vec::new();
     if let Some(fingerprint) = text(files::ORIGINAL) {
-        let mut download = client.download(DownloadFile::new(fingerprint)).await?;
-        while let Some(piece) = download.next().await? {
-            bytes.extend_from_slice(&piece);
-        }
+        bytes = original(client, fingerprint).await?;
     } else {
         // An earlier release kept the file in the record itself.
         let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == Type::Bytes).collect();

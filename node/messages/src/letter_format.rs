@@ -2,7 +2,7 @@
 
 mod pdf;
 
-use allod_api::{Letter, Url};
+use allod_api::{Letter, ReplyPreviewJson, Url};
 use allod_protocol::model::time::Timestamp;
 use axum::{
     http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
@@ -47,8 +47,7 @@ pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
     let all = [std::slice::from_ref(letter), enclosed].concat();
     match format {
         "pdf" => pdf::write(&all),
-        // `X-Unsent` makes a mail program open the file as a draft.
-        "eml" => message(letter, MessageBuilder::new().header("X-Unsent", Raw::new("1")), enclosed),
+        "eml" => message(letter, head(letter, None), enclosed),
         _ => all.iter().map(Letter::text).join("\n----------\n\n").into_bytes(),
     }
 }
@@ -60,13 +59,47 @@ pub fn mailto(letter: &Letter) -> String {
     link.with("subject", &plain(&letter.subject)).with("body", &letter.text().replace('\n', "\r\n")).as_str().to_owned()
 }
 
-/// The mail that Allod sends. Its Message-ID is given with its angle brackets.
-pub fn mail(letter: &Letter, enclosed: &[Letter], from: &str, message_id: &str, at: Timestamp) -> Vec<u8> {
-    let head = MessageBuilder::new()
-        .from((plain(&letter.name), from.to_owned()))
-        .message_id(message_id.trim_matches(['<', '>']))
-        .date(at.as_millis() / 1_000);
-    message(letter, head, enclosed)
+/// What a mail has that its draft lacks.
+pub struct Sending<'s> {
+    pub from: &'s str,
+    /// With its angle brackets.
+    pub message_id: &'s str,
+    pub at: Timestamp,
+}
+
+/// The mail that Allod sends.
+pub fn mail(letter: &Letter, enclosed: &[Letter], sending: Sending<'_>) -> Vec<u8> {
+    message(letter, head(letter, Some(sending)), enclosed)
+}
+
+/// A reply in its thread, with these names and contents as its files. Without `sending` it is a draft.
+pub fn reply(shown: &ReplyPreviewJson, files: &[(String, Vec<u8>)], sending: Option<Sending<'_>>) -> Vec<u8> {
+    let mut mail = head(&shown.letter, sending);
+    let thread = Vec::from_iter(shown.thread.iter().map(|id| plain(id).replace(['<', '>'], "")));
+    if let Some(answered) = thread.last().cloned() {
+        mail = mail.in_reply_to(answered).references(thread);
+    }
+    for (name, bytes) in files {
+        let media = match name.rsplit('.').next() {
+            Some("pdf") => "application/pdf",
+            Some("jpg" | "jpeg") => "image/jpeg",
+            Some("png") => "image/png",
+            _ => "application/octet-stream",
+        };
+        mail = mail.attachment(media, name.as_str(), bytes.as_slice());
+    }
+    message(&shown.letter, mail, &[])
+}
+
+fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m> {
+    match sending {
+        Some(Sending { from, message_id, at }) => MessageBuilder::new()
+            .from((plain(&letter.name), from.to_owned()))
+            .message_id(message_id.trim_matches(['<', '>']).to_owned())
+            .date(at.as_millis() / 1_000),
+        // `X-Unsent` makes a mail program open the file as a draft.
+        None => MessageBuilder::new().header("X-Unsent", Raw::new("1")),
+    }
 }
 
 fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {

@@ -6,6 +6,8 @@ pub mod cancellations;
 pub mod composer;
 pub mod listing;
 #[cfg(not(target_arch = "wasm32"))]
+mod own_reply;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod replies;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod routes;

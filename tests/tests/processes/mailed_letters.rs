@@ -59,6 +59,96 @@ fn fingerprint(ana: &Node, id: &str) -> String {
     ana.does(&format!("rights show {id}"))["letter"]["outgoing"]["fingerprint"].as_str().unwrap().to_owned()
 }
 
+/// A form with files. The field `file` is sent as `card.pdf`.
+fn parts(fields: &[(&str, &str)]) -> String {
+    let part = |(name, value): &(&str, &str)| {
+        let file = if *name == "file" { "; filename=\"card.pdf\"" } else { "" };
+        format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"{file}\r\n\r\n{value}\r\n")
+    };
+    fields.iter().map(part).collect::<String>() + "--part--\r\n"
+}
+
+/// What a screen's hidden fields send. Their values must need no escaping.
+fn hidden(screen: &str) -> String {
+    let fields = screen.split(r#"type="hidden" name=""#).skip(1).map(|rest| Vec::from_iter(rest.splitn(4, '"')));
+    Vec::from_iter(fields.map(|field| format!("{}={}", field[0], field[2]))).join("&")
+}
+
+#[test]
+fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
+    const CLERK: &str = "jo@perrin.example";
+    const THIEF: &str = "jo@perrin-help.example";
+    const CARD_IN_BASE64: &str = "JVBERi1jYXJk";
+    let Some(server) = MailServer::start(&[ANA, AGENCY, CLERK, THIEF]) else { return };
+    let world = World::new(Engine::Sled);
+    let ana = tenant(&world);
+    server.connect(&ana, ANA);
+    let id = draft(&world, &ana, "Perrin");
+    let letter = ana.does(&format!("rights send {id} --yes"))["sent"]["message_id"].as_str().unwrap().to_owned();
+    let arrives = |from: &str, subject: &str, answered: &str| {
+        let rest = format!("Message-ID: <{subject}@desk>\nIn-Reply-To: {answered}\nReply-To: {THIEF}\n\nYour ID?");
+        server.put(ANA, "INBOX", &mail(from, "pass", subject, &rest));
+        let request = shown(&ana, &id);
+        let found = request["replies"].as_array().unwrap().iter().find(|reply| reply["subject"] == subject);
+        found.unwrap()["reply"].as_str().unwrap().to_owned()
+    };
+    let (mut page, home) = (Http::entering(ana.does("open")["url"].as_str().unwrap()), format!("/requests/{id}"));
+    let preview = |page: &mut Http, reply: &str, more: (&str, &str)| {
+        page.submit(&home, &format!("{home}/reply"), &parts(&[("reply", reply), ("text", "Enclosed."), more])).body
+    };
+    let send = |page: &mut Http, form: &str| page.submit(&home, &format!("{home}/reply/send"), form).body;
+    let own = || shown(&ana, &id)["letter"]["proceeding"]["own_replies"].take();
+
+    let asking = arrives(CLERK, "Ticket88", &letter);
+    has(&page.get("/").body, &["Perrin replied to your letter"]);
+    has(&preview(&mut page, &asking, ("to", THIEF)), &["can only go to", "Enclosed.</textarea>"]);
+    let screen = preview(&mut page, &asking, ("file", "%PDF-card"));
+    has(&screen, &[&format!("Re: Ticket88 ({id})"), "card.pdf", CLERK, "Send this reply"]);
+    let seen = hidden(&screen);
+    for (shown, other) in [("Enclosed", "Other"), (CLERK, AGENCY), ("attached=", "dropped=")] {
+        has(&send(&mut page, &seen.replace(shown, other)), &["has changed since you checked it"]);
+    }
+    has(&send(&mut page, &format!("{seen}&format=eml")), &["X-Unsent", "<Ticket88@desk>", CARD_IN_BASE64]);
+    assert!(own().is_null() && ana.items("list answer_file").is_empty(), "a preview records nothing");
+    send(&mut page, &seen);
+    send(&mut page, &seen);
+    assert_eq!(own().as_array().unwrap().len(), 1);
+    let (got, _) = eventually("her reply", 30, || server.mails(CLERK, "INBOX").pop());
+    has(&String::from_utf8(got).unwrap(), &["In-Reply-To: <Ticket88@desk>", &letter, CARD_IN_BASE64]);
+    has(&page.get(&home).body, &["You replied to jo@perrin.example", "Enclosed.", "card.pdf"]);
+    assert!(!page.get("/").body.contains("Perrin replied to your letter"));
+
+    // Her reply's own Message-ID is enough to recognise an answer, and its bounce leaves the letter sent.
+    let hers = own()[0]["mailing"]["message_id"].as_str().unwrap().to_owned();
+    let unknown = arrives("gone@perrin.example", "Blurred", &hers);
+    server.put(ANA, "INBOX", &report("Returned", "failed", &format!("{hers}\nReferences: {letter}")));
+    assert_eq!(shown(&ana, &id)["sent"]["message_id"], letter);
+    has(&page.get("/").body, &["Your reply to jo@perrin.example bounced"]);
+    let refused = hidden(&preview(&mut page, &unknown, ("file", "%PDF-card")));
+    has(&send(&mut page, &refused), &["550", "Enclosed.</textarea>"]);
+
+    let forged = arrives(THIEF, "Ticket666", &letter);
+    has(&preview(&mut page, &forged, ("to", THIEF)), &["can only go to"]);
+    let screen = preview(&mut page, &forged, ("to", ""));
+    has(&screen, &["that sender isn’t confirmed"]);
+    send(&mut page, &hidden(&screen));
+    let (got, _) = eventually("her reply", 30, || server.mails(AGENCY, "INBOX").into_iter().nth(1));
+    assert!(!String::from_utf8(got).unwrap().contains("Ticket666") && server.mails(THIEF, "INBOX").is_empty());
+    assert_eq!(own()[1]["files"], json!([]), "nothing is left of the refused reply in its place");
+
+    ana.does(&format!("mail remove {ANA}"));
+    let record = ana.does(&format!("rights show {id}"))["request"].as_str().unwrap().to_owned();
+    ana.does(&format!("set request/{record}/steps.0.guessed:boolean=true"));
+    ana.does("companies add Perrin --email other@elsewhere.example");
+    preview(&mut page, &asking, ("to", ""));
+    has(&page.get(&home).body, &["which was Allod’s guess"]);
+    ana.does(&format!("companies add Perrin --email {AGENCY}"));
+    let screen = preview(&mut page, "", ("to", ""));
+    has(&screen, &["mailto:privacy@perrin.example", "I sent it"]);
+    send(&mut page, &format!("{}&by_hand=yes", hidden(&screen)));
+    assert_eq!(ana.types(&format!("rights show {id}")).good().said().matches("You replied to privacy@").count(), 2);
+}
+
 #[test]
 fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_is_filed() {
     let Some(server) = MailServer::start(&[ANA, AGENCY]) else { return };
@@ -129,29 +219,26 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     has(&screen, &["5 years. &lt;script&gt;[2J\nJo", "nothing confirms that Perrin wrote it", "rent.csv"]);
     has(&terminal, &["5 years. <script>[2J", "only keeps a few replies"]);
     assert!(screen.find("Ticket 88") < screen.find("Your passport?"), "the confirmed reply comes first");
-    assert_eq!(
-        [screen.matches("Is this the reply to your request?").count(), terminal.matches("--reply").count()],
-        [5, 5]
-    );
+    assert_eq!([screen.matches(r#"type="radio" id="mail"#).count(), terminal.matches("--reply").count()], [5, 5]);
+    assert_eq!(screen.matches(r#"value="refused""#).count(), 1, "one form asks what the answer is");
     assert!(!terminal.contains("When the reply arrives"), "{terminal}");
     page.submit(
         &home,
-        &format!("{home}/file"),
-        &format!("what=aside&reply={}", waiting["replies"][2]["reply"].as_str().unwrap()),
+        &format!("{home}/aside"),
+        &format!("reply={}", waiting["replies"][2]["reply"].as_str().unwrap()),
     );
     has(&page.get(&home).body, &["You said this isn’t the reply to your request"]);
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
     let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
     assert_eq!([file(1).exit, file(2).exit], [2, 2], "a delay is no answer, and a stranger's mail needs a yes");
-    page.submit(&home, &format!("{home}/file"), &format!("what=answered&reply={}", reply(6)));
+    page.submit(&home, &format!("{home}/answer"), &parts(&[("what", "answered"), ("reply", reply(6))]));
     assert_eq!(file(6).code, "conflict");
     let answered = shown(&ana, &id);
     assert_eq!((&answered["state"], ana.items("list transaction").len()), (&json!("answered"), 2));
     assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
     assert!(
-        !page.get("/").body.contains("#replies")
-            && !page.get(&home).body.contains("Is this the reply to your request?")
+        !page.get("/").body.contains("#replies") && !page.get(&home).body.contains("Which one answers your request?")
     );
     assert_eq!([server.mails(AGENCY, "INBOX").len(), server.mails(ANA, SENT).len()], [1, 1]);
 }

@@ -21,7 +21,7 @@ enum Share {
 }
 
 impl Share {
-    /// Together with [`MAILINGS_MAX`], these leave a third of a record's fields to the person's own steps.
+    /// Together with the mails that Allod sends, these leave a fifth of a record's fields to the person's own steps.
     const fn most(self) -> usize {
         match self {
             Self::Replies => 8,
@@ -110,6 +110,8 @@ json_structs! {
         delayed: bool,
         /// For a bounce, the address that the letter did not reach.
         undelivered_to?: String,
+        /// The Message-ID of a confirmed mail, which a reply to it names.
+        message_id?: String,
         subject: String,
         text: String,
         /// The names of the files that are kept.
@@ -208,9 +210,14 @@ impl Proceeding {
             && self.answer().is_none_or(is_later)
     }
 
-    /// Whether the person has yet to say what a reply is.
+    /// Whether the person has yet to say what a reply is, or to reply to it.
     pub fn is_open(&self, reply: &LetterReply) -> bool {
-        self.offers(reply) && !reply.aside
+        self.offers(reply) && !reply.aside && !self.has_replied_to(reply)
+    }
+
+    /// Whether a mail may be the answer, even if the person has replied to it.
+    pub fn has_unfiled_reply(&self) -> bool {
+        self.replies.iter().any(|reply| self.offers(reply) && !reply.aside)
     }
 
     /// What became of the last mail to this address.

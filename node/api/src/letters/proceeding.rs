@@ -3,8 +3,8 @@
 use allod_formats::import::record_name;
 
 use crate::{
-    ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, RightWord, addressee,
-    field::Optional,
+    ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, OwnReply, RightWord,
+    addressee, field::Optional,
 };
 
 json_structs! {
@@ -41,6 +41,8 @@ json_structs! {
         /// The mails that came about it, in the order in which Allod found them.
         #[serde(default)]
         replies: Vec<LetterReply>,
+        /// What the person wrote back.
+        own_replies?: Vec<OwnReply>,
     }
 }
 

@@ -107,7 +107,8 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
     Ok(record)
 }
 
-pub(super) async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
+/// The name and the size of a stored file.
+pub async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
     let fingerprint = fingerprint.to_owned();
     api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await
 }
@@ -115,6 +116,16 @@ pub(super) async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
 pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Reply<Zeroizing<Vec<u8>>> {
     let fingerprint = fingerprint.to_owned();
     Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
+}
+
+/// The whole of a stored file.
+pub async fn read(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
+    let file = find(api, fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
+    let mut bytes = Vec::with_capacity(file.size_bytes as usize);
+    for number in 0..file.parts() {
+        bytes.extend_from_slice(&part(api, fingerprint, number).await?);
+    }
+    Ok(bytes)
 }
 
 /// Whether a record names this file, even if it is not stored.

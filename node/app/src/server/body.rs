@@ -2,7 +2,7 @@
 
 use std::{pin::pin, sync::Arc};
 
-use allod_api::{ImportFile, Operation, UploadFile};
+use allod_api::{ImportFile, Operation, UploadAttachment, UploadFile};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::BODY_MAX_BYTES,
@@ -48,8 +48,9 @@ async fn read<F: Future<Output = Failure>>(
     too_slow: impl Fn() -> F,
 ) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let mut deadline = pin!(too_slow());
-    let is_file =
-        [ImportFile::ROUTE, UploadFile::ROUTE].iter().any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
+    let is_file = [ImportFile::ROUTE, UploadFile::ROUTE, UploadAttachment::ROUTE]
+        .iter()
+        .any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
     let size_max_bytes = if is_file { file_max_bytes } else { BODY_MAX_BYTES };
     let too_large = || Failure::from(NodeRefusal::BodyTooLarge { most: size_max_bytes as u64 });
     if body.size_hint().lower() > size_max_bytes as u64 {

@@ -39,6 +39,14 @@ allod_protocol::refusals! {
     NoReply { id: Text } = "letter-no-reply", NotFound;
     NoAnswer { id: Text } = "letter-no-answer", Usage;
     FiledAlready { id: Text } = "letter-filed-already", Conflict;
+    /// `who` is what to type for the company.
+    GuessedRecipient { peer: Text, who: Text, to: Text } = "letter-own-guessed", Usage;
+    WrongRecipient { id: Text } = "letter-own-wrong-recipient", Usage;
+    EmptyReply { } = "letter-own-empty", Usage;
+    ReplyChanged { } = "letter-own-changed", Conflict;
+    TooManyReplies { } = "letter-own-too-many", Conflict;
+    TooManyFiles { most: Number, megabytes: Number } = "letter-own-too-large", Usage;
+    FileGone { } = "letter-own-file-gone", Conflict;
 }
 
 impl From<LetterRefusal> for allod_core::failure::Failure {

@@ -1,8 +1,8 @@
 //! Puts the state and deadlines of a request by letter into sentences and calendar events.
 
 use allod_api::{
-    AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep, ReplyKind, ReplyMatch,
-    RequestState, RightWord, StepKind, is_privacy_mailbox,
+    AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep, OwnReply, ReplyKind,
+    ReplyMatch, RequestState, RightWord, StepKind, is_privacy_mailbox,
 };
 use allod_protocol::model::{
     path::{FieldPath, Path},
@@ -110,8 +110,21 @@ pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>
         {
             lines.push((step.on, say(view, lang, &id, step.on), Some(place)));
         }
+        let replies = view.proceeding.written_back().filter(|own| own.after == place as u64 + 1);
+        lines.extend(replies.map(|own| (own.mailing.day(), own_reply_title(view, lang, own), None)));
     }
     lines
+}
+
+/// Where one of the person's replies went, and what became of it.
+pub fn own_reply_title(view: &LetterJson, lang: Lang, own: &OwnReply) -> String {
+    let id = match own.mailing.outcome {
+        MailingOutcome::Sent => "letter-own-is-sent",
+        MailingOutcome::Bounced => "letter-own-is-bounced",
+        MailingOutcome::Unknown | MailingOutcome::Refused => "letter-own-is-in-doubt",
+    };
+    let to = if own.mailing.to.is_empty() { &view.proceeding.who } else { &own.mailing.to };
+    Messages::of(lang).text(msg!(id, to))
 }
 
 /// What the person must know before a letter goes out.

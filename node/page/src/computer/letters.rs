@@ -6,6 +6,7 @@ mod mail;
 pub(crate) mod moving;
 pub mod news;
 mod notice;
+mod replying;
 mod terms;
 mod writing;
 
@@ -51,7 +52,10 @@ pub fn routes() -> Routes {
         .get_post("/requests/{id}/write", writing::preview, writing::preview)
         .get("/requests/{id}/sent", writing::sending)
         .post("/requests/{id}/send", mail::send)
-        .post("/requests/{id}/file", mail::file)
+        .post("/requests/{id}/aside", mail::set_aside)
+        .get("/requests/{id}/reply", replying::write)
+        .route("/requests/{id}/reply", routing::post(replying::preview).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
+        .post("/requests/{id}/reply/send", replying::send)
         .post("/requests/{id}/step", step)
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
         .get("/requests/{id}/calendar", calendar)
@@ -116,7 +120,12 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
     let view = load(&context, &id).await?;
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
-    let filed = letters::file(context.page.client(), &view.proceeding, step_of(&id, &sent), files).await;
+    // A mail has its own day and files, so the form hides those fields while one is chosen.
+    let (step, files) = match sent.some("reply") {
+        Some(reply) => (step_of(&id, &sent).reply(reply).on(""), Vec::new()),
+        None => (step_of(&id, &sent), files),
+    };
+    let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
     filed.map_err(|error| context.refused(path(&id), &error))?;
     Ok(go(path(&id)))
 }
@@ -158,7 +167,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due).render());
     let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
     let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
-    let today = if has_reply { "letter-reply-today" } else { "page-request-today" };
+    let today = if proceeding.has_unfiled_reply() { "letter-reply-today" } else { "page-request-today" };
     let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
@@ -170,6 +179,12 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         (back("/requests", "page-requests"))
         div.top { h1 { (title) } p.lead { (wording::subject(view, lang)) } }
         (mail::mishap(context, view))
+        @if let Some(own) = proceeding.lost_reply() {
+            div.note.bad {
+                p { (bdi(&wording::own_reply_title(view, lang, own))) "." }
+                (link_line(mail::reply_path(view, &own.reply), "letter-own-again"))
+            }
+        }
         (ending(context, view))
         @if is_compared { (compared(context, view)) }
         ol.way {
@@ -204,6 +219,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             }
         }
         (mail::replies(context, view))
+        (mail::own_replies(view))
         @if standing.next != NextStep::Nothing {
             section.part { h2 { (worded("letter-did-it-answer")) } (answer_form(context, view)) }
             @if state == RequestState::Paused {
@@ -213,7 +229,10 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             }
             @if wording::ending(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
         } @else if state != RequestState::Withdrawn {
-            (folded(worded("letter-answered-again"), answer_form(context, view)))
+            details open[has_reply] {
+                (summary_line(worded("letter-answered-again")))
+                div.opened { (answer_form(context, view)) }
+            }
         }
     })
 }
@@ -313,26 +332,43 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     }
 }
 
-/// A button for each thing that an answer can be.
-fn outcomes(view: &LetterJson) -> Markup {
-    let extended = view.standing.extendable_to.map(|_| "extended");
-    html! {
-        @for what in chain(["answered", "partly", "refused"], extended) {
-            (value_button("what", what, say(format!("letter-it-{what}"))))
-        }
-    }
-}
-
+/// The form that files an answer, whether it is one of the mails or came another way.
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
+    let (proceeding, extended) = (&view.proceeding, view.standing.extendable_to.map(|_| "extended"));
+    let mails = Vec::from_iter(proceeding.arrived().into_iter().filter(|mail| proceeding.offers(mail)));
+    // A mail that a stranger may have written is never chosen for the user.
+    let likely = mails.iter().rposition(|mail| mail.sure && proceeding.is_open(mail));
+    let by_hand = html! {
+        div.field {
+            label for="file" { (hinted_label("letter-answer-file")) }
+            input type="file" id="file" name="file" multiple;
+        }
+        (Field::date("on", "letter-answer-on", &String::from(view.standing.today)))
+    };
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "answer"))) {
-            div.field {
-                label for="file" { (hinted_label("letter-answer-file")) }
-                input type="file" id="file" name="file" multiple;
+            @if mails.is_empty() { (by_hand) } @else {
+                (choice_group("letter-answer-which", html! {
+                    @for (place, mail) in mails.iter().enumerate() {
+                        @let hint = html! {
+                            (long_date(mail.day().0, lang())) ", " (quoted(&mail.subject)) "."
+                            @if !mail.sure { " " (say("letter-answer-unsure")) }
+                            @if !mail.files.is_empty() { " " (say("letter-answer-imports")) }
+                        };
+                        (Choice::radio("reply", &format!("mail{place}"), &mail.reply)
+                            .checked(likely == Some(place))
+                            .titled(bdi(&wording::reply_title(lang(), mail)), hint))
+                    }
+                    (Choice::radio("reply", "elsewhere", "").required(true).label(bold("letter-answer-elsewhere")))
+                    div.part.if-ticked { (by_hand) }
+                }))
             }
-            (Field::date("on", "letter-answer-on", &String::from(view.standing.today)))
             (Field::text("ground", hinted_label("letter-answer-ground"), ""))
-            div.actions { (outcomes(view)) }
+            div.actions {
+                @for what in chain(["answered", "partly", "refused"], extended) {
+                    (value_button("what", what, say(format!("letter-it-{what}"))))
+                }
+            }
         }
     }
 }

@@ -7,7 +7,7 @@ use allod_app::records::sender::Sender;
 use allod_messages::{
     Lang,
     letter_format::long_date,
-    letters::{contracts, law, law::LAWS, standing, wording::label},
+    letters::{contracts, law, law::LAWS, refusal::LetterRefusal, standing, wording::label},
 };
 use itertools::{Itertools, chain};
 
@@ -242,6 +242,14 @@ pub fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
     }
 }
 
-fn paragraphs(text: &str) -> impl Iterator<Item = String> {
+/// The limit for the person's own text in one step or reply, in characters. This is about two pages.
+const TEXT_MAX: usize = 8_000;
+
+pub fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), LetterRefusal> {
+    let length: usize = texts.map(|text| text.chars().count()).sum();
+    if length > TEXT_MAX { Err(LetterRefusal::TooLong { most: TEXT_MAX as u64 }) } else { Ok(()) }
+}
+
+pub(super) fn paragraphs(text: &str) -> impl Iterator<Item = String> {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned)
 }

@@ -81,6 +81,7 @@ pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply
     for mut proceeding in letters {
         proceeding.steps.iter_mut().for_each(|step| step.letter = None);
         proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
+        proceeding.own_replies.iter_mut().for_each(|own| own.text.clear());
         all.push(described(proceeding, today(api), false));
     }
     all.sort_by_key(|request| request.asked);

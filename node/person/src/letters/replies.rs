@@ -88,8 +88,8 @@ impl OpenRequests {
         let is_report = head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
         let is_wanted = |request: &Proceeding| {
             let is_running = request.last(StepKind::Answered).is_none() && is_after(&request.written).is_some();
-            (is_report && request.mailings.iter().any(is_recent))
-                || request.mailings.iter().any(|mailing| is_in_thread(mailing, head))
+            (is_report && request.all_mailings().any(is_recent))
+                || request.all_mailings().any(|mailing| is_in_thread(mailing, head))
                 || subject.contains(&request.reference())
                 || (is_running && !is_ad && is_recipient(request, &head.from, &self.own))
         };
@@ -99,23 +99,26 @@ impl OpenRequests {
 
     /// The words by which a mail's text can name a letter.
     fn sought(&self) -> Vec<String> {
-        let ids = self.requests.iter().flat_map(|request| &request.mailings).map(|mailing| secret(mailing).to_owned());
+        let ids = self.requests.iter().flat_map(Proceeding::all_mailings).map(|mailing| secret(mailing).to_owned());
         ids.chain(self.requests.iter().map(Proceeding::reference)).collect()
     }
 
-    /// The request that a mail is about, with the index of the mailing if it names one.
-    fn matched(&self, head: &Head, contents: &Contents) -> Option<(&Proceeding, Option<usize>)> {
+    /// The request that a mail is about, with the last mailing that it names.
+    fn matched(&self, head: &Head, contents: &Contents) -> Option<(&Proceeding, Option<&Mailing>)> {
         let quotes = |word: &str| contents.quotes.iter().any(|quote| quote == word);
         let by_id = |is_named: &dyn Fn(&Mailing) -> bool| {
-            self.requests.iter().find_map(|request| Some((request, Some(request.mailings.iter().rposition(is_named)?))))
+            self.requests
+                .iter()
+                .find_map(|request| Some((request, Some(request.all_mailings().rfind(|one| is_named(one))?))))
         };
         let by_reference = |is_named: &dyn Fn(&str) -> bool| {
             self.requests.iter().find(|request| is_named(&request.reference())).map(|request| (request, None))
         };
-        let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
         if contents.delivery.is_some() {
-            return in_thread.or_else(|| by_id(&|mailing| quotes(secret(mailing))));
+            // The report about a reply also names the letter, which did arrive.
+            return by_id(&|mailing| is_in_thread(mailing, head) || quotes(secret(mailing)));
         }
+        let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
         let subject = head.subject.to_lowercase();
         let found = in_thread.or_else(|| by_reference(&|word| subject.contains(word)));
         found.or_else(|| by_reference(&quotes)).filter(|_| !head.has_failed)
@@ -136,7 +139,7 @@ fn is_automatic(head: &Head) -> bool {
     head.is_automatic || head.is_report || AUTOMATIC.iter().any(|beginning| subject.starts_with(beginning))
 }
 
-fn domain_of(address: &str) -> Option<&str> {
+pub(super) fn domain_of(address: &str) -> Option<&str> {
     registered_domain(address.rsplit_once('@')?.1)
 }
 
@@ -195,10 +198,14 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
         cut: contents.is_cut || !is_whole,
         ..LetterReply::default()
     };
+    if reply.sure {
+        reply.message_id.clone_from(&head.message_id);
+    }
     let bounced = mailing.filter(|_| reply.kind == ReplyKind::Bounce);
-    let has_bounced =
-        |place: usize| request.mailings.get(place).is_none_or(|one| one.outcome == MailingOutcome::Bounced);
-    if request.reply(&reply.reply).is_some() || bounced.is_some_and(has_bounced) {
+    let comes_back = |one: &Mailing| {
+        one.outcome != MailingOutcome::Bounced && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
+    };
+    if request.reply(&reply.reply).is_some() || (bounced.is_some() && !request.all_mailings().any(comes_back)) {
         return Ok(FilingOutcome::Known);
     } else if !request.has_room_for(&reply) {
         return Ok(FilingOutcome::TooMany);
@@ -215,7 +222,7 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
         reply.files.push(file.name);
     }
     let mut changed = vec![("replies", request.replies.len())];
-    if let Some(place) = bounced {
+    if let Some(place) = request.mailings.iter().position(comes_back) {
         if request.is_undone_by(&request.mailings[place], reply.day()) {
             changed.push(("steps", request.steps.len()));
             request.steps.push(LetterStep { what: StepKind::Bounced, on: reply.day(), ..LetterStep::default() });
@@ -223,6 +230,11 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
         request.mailings[place].outcome = MailingOutcome::Bounced;
         reply.undelivered_to.clone_from(&request.mailings[place].to);
         changed.push(("mailings", place));
+    } else if let Some(place) = request.own_replies.iter().position(|own| comes_back(&own.mailing)) {
+        let mailing = &mut request.own_replies[place].mailing;
+        mailing.outcome = MailingOutcome::Bounced;
+        reply.undelivered_to.clone_from(&mailing.to);
+        changed.push(("own_replies", place));
     }
     request.replies.push(reply);
     store::write(api, &request, &changed).await?;

@@ -22,28 +22,33 @@ use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::com
 use super::{
     cancellations,
     cancellations::letter_contracts,
-    composer::{Composer, Correction, recipient},
+    composer::{Composer, Correction, recipient, within_limits},
     listing::{described, find, today},
+    own_reply::{hold_attachment, preview_reply, send_reply},
     replies::set_reply_aside,
     sending::send_letter,
     store,
 };
 use crate::{companies::lookup, excerpt, mailboxes};
 
-/// The limit for the person's own text in one step, in characters. This is about two pages.
-const TEXT_MAX: usize = 8_000;
-
 pub fn routes() -> Routes {
-    routes!("rights", [write_letter, add_letter_step, send_letter, set_reply_aside, letter_contracts])
+    routes!(
+        "rights",
+        [
+            write_letter,
+            add_letter_step,
+            send_letter,
+            set_reply_aside,
+            letter_contracts,
+            hold_attachment,
+            preview_reply,
+            send_reply
+        ]
+    )
 }
 
 fn reply(request: RequestJson) -> Reply<SentRequestJson> {
     Ok(SentRequestJson::new(request, "letter", Vec::new()))
-}
-
-fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), LetterRefusal> {
-    let length: usize = texts.map(|text| text.chars().count()).sum();
-    if length > TEXT_MAX { Err(LetterRefusal::TooLong { most: TEXT_MAX as u64 }) } else { Ok(()) }
 }
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal address.
@@ -116,6 +121,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         steps: Vec::new(),
         mailings: Vec::new(),
         replies: Vec::new(),
+        own_replies: Vec::new(),
     };
     let company = recipient(company.who, &proceeding, 0);
     if by.is_none() && (proceeding.has_values() || return_address) {
@@ -330,6 +336,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
         steps,
         mailings: Vec::new(),
         replies: Vec::new(),
+        own_replies: Vec::new(),
     };
     proceeding.authority = Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
     Ok(proceeding)

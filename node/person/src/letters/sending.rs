@@ -11,7 +11,7 @@ use allod_app::server::{Api, Reply, internal};
 use allod_formats::time_text::known_time;
 use allod_mail::{Account, Imap, Smtp};
 use allod_messages::{
-    letter_format,
+    letter_format::{self, Sending},
     letters::{refusal::LetterRefusal, standing},
 };
 use data_encoding::HEXLOWER;
@@ -45,8 +45,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     if allod_mail::is_address(&letter.email) {
         let shown = (&proceeding.request, &*letter, enclosed, &proceeding.mailings);
         let fingerprint = HEXLOWER.encode(&Sha256::digest(serde_json::to_vec(&shown).expect("it is plain data")));
-        let accounts = mailboxes::accounts(api).await?;
-        let from = accounts.filter(|account| account.smtp.is_some()).map(|account| account.address).collect();
+        let from = sending_mailboxes(api).await?;
         *outgoing = Some(OutgoingMail { from, to: letter.email.clone(), fingerprint });
     }
     Ok(request)
@@ -96,12 +95,10 @@ async fn submit(api: &Api, proceeding: &mut Proceeding, account: &Account, to: &
     let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.now());
     let sent = LetterStep { what: StepKind::Sent, on: today(api), by: Some(Medium::Email), ..LetterStep::default() };
     standing::allows(proceeding, &sent, sent.on)?;
-    let mut random = [0; 16];
-    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
-    let (from, domain) = (&account.address, account.address.rsplit('@').next().unwrap_or_default());
-    let message_id = format!("<{}@{domain}>", HEXLOWER.encode(&random));
+    let (from, message_id) = (&account.address, new_message_id(account)?);
     let written = proceeding.steps[letter].letter.clone().unwrap_or_default();
-    let mail = letter_format::mail(&written, &proceeding.enclosed(letter), from, &message_id, now);
+    let sending = Sending { from, message_id: &message_id, at: now };
+    let mail = letter_format::mail(&written, &proceeding.enclosed(letter), sending);
 
     let failure = |error| mailboxes::failure(account, Service::Smtp, error);
     let server = Smtp::connect(account).await.map_err(failure)?;
@@ -134,7 +131,19 @@ async fn submit(api: &Api, proceeding: &mut Proceeding, account: &Account, to: &
     }
 }
 
-async fn keep_copy(account: &Account, message_id: &str, mail: &[u8]) -> Result<bool, allod_mail::Error> {
+/// The addresses of the mailboxes that can send.
+pub(super) async fn sending_mailboxes(api: &Api) -> Reply<Vec<String>> {
+    let accounts = mailboxes::accounts(api).await?;
+    Ok(accounts.filter(|account| account.smtp.is_some()).map(|account| account.address).collect())
+}
+
+pub(super) fn new_message_id(account: &Account) -> Reply<String> {
+    let mut random = [0; 16];
+    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
+    Ok(format!("<{}@{}>", HEXLOWER.encode(&random), account.address.rsplit('@').next().unwrap_or_default()))
+}
+
+pub(super) async fn keep_copy(account: &Account, message_id: &str, mail: &[u8]) -> Result<bool, allod_mail::Error> {
     let mut mailbox = Imap::connect(account).await?;
     let is_kept = mailbox.keep_in_sent(message_id, mail).await;
     mailbox.logout().await;

@@ -10,7 +10,7 @@ use allod_app::{
     records::sender::{fields, name, written},
     server::{
         Api, Reply,
-        input::{field_path, read_kind},
+        input::{field_path, path, read_kind},
     },
 };
 use allod_core::limits::PAGE_MAX;
@@ -95,6 +95,20 @@ pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) 
         flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
     }
     set(api, proceeding, leaves).await
+}
+
+/// Removes the members of a list's item except for one, before the item is replaced. [`write`] leaves empty members
+/// out, so their former values would stay.
+pub async fn clear(api: &Api, proceeding: &Proceeding, (list, place): (&str, usize), except: &str) -> Reply<()> {
+    let mut leaves = Vec::new();
+    flatten("", &json!(proceeding)[list][place], &mut leaves);
+    for (name, _) in leaves {
+        if name != except {
+            let path = path(&format!("request/{}/{list}.{place}.{name}", proceeding.request))?;
+            api.run(command::Remove { path }).await?;
+        }
+    }
+    Ok(())
 }
 
 async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Reply<()> {

@@ -298,5 +298,6 @@ fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
         steps,
         mailings: Vec::new(),
         replies: Vec::new(),
+        own_replies: Vec::new(),
     }
 }

@@ -4,12 +4,12 @@ use allod_api::{
     LetterJson, LetterReply, MailingOutcome, OutgoingMail, ReplyKind, RequestState, SEND_DEADLINE, SendLetter,
     SetReplyAside, Url,
 };
-use allod_client::{ClientError, letters};
+use allod_client::ClientError;
 use allod_formats::text::plain_lines;
 use allod_messages::{letter_format::long_date, letters::wording, rights::path};
 use maud::{Markup, Render, html};
 
-use super::{below, file_link, hinted_label, load, outcomes, step_of};
+use super::{below, file_link};
 use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, go, parts::*};
 
 pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -25,39 +25,38 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
     Ok(context.done(&home, msg!(said, to = bdi(&to))))
 }
 
-/// Files a reply as an answer, or sets it aside.
-pub async fn file(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (home, reply) = (path(&id), sent.one("reply"));
-    let done = if sent.one("what") == "aside" {
-        context.try_call(SetReplyAside::new(&id, reply)).await.map(drop)
-    } else {
-        let (view, step) = (load(&context, &id).await?, step_of(&id, &sent).reply(reply));
-        letters::file(context.page.client(), &view.proceeding, step, Vec::new()).await.map(drop)
-    };
-    done.map_err(|error| context.refused(&home, &error))?;
-    Ok(go(&home))
+pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> PageResult {
+    context.call_or_back(SetReplyAside::new(&id, sent.one("reply")), path(&id)).await?;
+    Ok(go(path(&id)))
+}
+
+/// Says where a mail goes, and asks from which mailbox if there are several.
+pub fn route(mailboxes: &[String], to: &str) -> Markup {
+    html! {
+        @if let [from] = mailboxes {
+            (hidden_field("from", from))
+            (lead_line(msg!("letter-mail-goes", from = bdi(from), to = bold(bdi(to)))))
+        } @else {
+            (choice_group(msg!("letter-mail-which", to = bdi(to)), html! {
+                @for (place, from) in mailboxes.iter().enumerate() {
+                    (Choice::radio("from", &format!("from{place}"), from).checked(place == 0).label(from.render()))
+                }
+            }))
+        }
+    }
 }
 
 /// The form that sends the letter which stands above it.
 pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMail, cautions: &Markup) -> Markup {
     let proceeding = &view.proceeding;
-    let (to, is_in_doubt) = (bdi(&outgoing.to), proceeding.is_in_doubt());
+    let is_in_doubt = proceeding.is_in_doubt();
     let has_bounced = !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
     html! {
         form.stack.unprinted method="post" action=(context.to(below(view, "send"))) {
             (cautions)
             (hidden_field("fingerprint", &outgoing.fingerprint))
             @if is_in_doubt { (hidden_field("again", "yes")) }
-            @if let [from] = outgoing.from.as_slice() {
-                (hidden_field("from", from))
-                (lead_line(msg!("letter-mail-goes", from = bdi(from), to = bold(to))))
-            } @else {
-                (choice_group(msg!("letter-mail-which", to), html! {
-                    @for (place, from) in outgoing.from.iter().enumerate() {
-                        (Choice::radio("from", &format!("from{place}"), from).checked(place == 0).label(from.render()))
-                    }
-                }))
-            }
+            (route(&outgoing.from, &outgoing.to))
             div.actions {
                 @if has_bounced {
                     (button_to(correction(view), "letter-mail-correct"))
@@ -72,7 +71,7 @@ pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMa
 }
 
 /// The form that changes the company's address.
-fn correction(view: &LetterJson) -> Url {
+pub fn correction(view: &LetterJson) -> Url {
     Url::new("/companies/add").with("name", &view.proceeding.addressee())
 }
 
@@ -99,9 +98,9 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     }
 }
 
-/// The replies, those that the company surely wrote first, each with the form that files it.
+/// The replies, those that the company surely wrote first, each with what the user can do about it.
 pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
-    let (lang, proceeding) = (lang(), &view.proceeding);
+    let proceeding = &view.proceeding;
     let mut replies = proceeding.arrived();
     replies.sort_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
     html! {
@@ -109,12 +108,10 @@ pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
             section.part.unprinted #replies {
                 (subheading("letter-replies"))
                 (ledger(replies, |reply| html! {
-                    h3 { (bdi(&wording::reply_title(lang, reply))) }
-                    p.soft { (long_date(reply.day().0, lang)) }
-                    @for note in wording::reply_notes(view, lang, reply) { p { (note) } }
+                    (about(view, reply))
                     details open[proceeding.is_open(reply)] {
                         (summary_line("letter-reply-read"))
-                        div.opened { (words(reply)) (filing(context, view, reply)) }
+                        div.opened { (words(reply)) (actions(context, view, reply)) }
                     }
                 }))
                 @if view.is_full() { (paragraph("letter-replies-full")) }
@@ -123,31 +120,64 @@ pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
     }
 }
 
-fn words(reply: &LetterReply) -> Markup {
+/// Who wrote a reply, when, and how far that can be trusted.
+pub fn about(view: &LetterJson, reply: &LetterReply) -> Markup {
     html! {
-        blockquote.mail { b { (bdi(&reply.subject)) } "\n\n" bdi { (plain_lines(&reply.text)) } }
-        @for (name, record) in reply.files.iter().zip(&reply.kept) {
+        p { b { (bdi(&wording::reply_title(lang(), reply))) } }
+        p.soft { (long_date(reply.day().0, lang())) }
+        @for note in wording::reply_notes(view, lang(), reply) { p { (note) } }
+    }
+}
+
+pub fn words(reply: &LetterReply) -> Markup {
+    quotation(&reply.subject, &reply.text, &reply.files, &reply.kept)
+}
+
+fn quotation(subject: &str, text: &str, names: &[String], records: &[String]) -> Markup {
+    html! {
+        blockquote.mail { b { (bdi(subject)) } "\n\n" bdi { (plain_lines(text)) } }
+        @for (name, record) in names.iter().zip(records) {
             p { (bdi(name)) " " (file_link(record.rsplit('/').next().unwrap_or_default(), name)) }
         }
     }
 }
 
-fn filing(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
-    if !view.proceeding.offers(reply) || view.standing.state == RequestState::Draft {
-        return html! {};
-    }
-    let ground = format!("ground-{}", reply.reply);
-    let fields = html! {
-        (hidden_field("reply", &reply.reply))
-        (paragraph(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" }))
-        div.field {
-            label for=(ground) { (hinted_label("letter-answer-ground")) }
-            input type="text" id=(ground) name="ground" autocomplete="off";
-        }
-        div.actions {
-            (outcomes(view))
-            @if !reply.aside { (value_button("what", "aside", "letter-reply-do-aside")) }
+/// The screen on which the user replies to this mail.
+pub fn reply_path(view: &LetterJson, reply: &str) -> Url {
+    Url::new(&below(view, "reply")).with("reply", reply)
+}
+
+fn can_reply(view: &LetterJson) -> bool {
+    view.standing.state != RequestState::Withdrawn
+        && view.proceeding.posted().iter().any(|posted| posted.written.letter.is_some())
+}
+
+fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
+    let buttons = html! {
+        @if can_reply(view) { (second_button_to(reply_path(view, &reply.reply), "letter-own-do")) }
+        @if view.proceeding.offers(reply) && !reply.aside {
+            (value_button("reply", &reply.reply, "letter-reply-do-aside"))
         }
     };
-    context.part_form(below(view, "file"), fields)
+    html! { @if reply.may_answer() { (context.actions_form(below(view, "aside"), buttons)) } }
+}
+
+/// What the user wrote back, and the way to reply where Allod has no mail of the company's.
+pub fn own_replies(view: &LetterJson) -> Markup {
+    let (lang, proceeding) = (lang(), &view.proceeding);
+    html! {
+        @if proceeding.written_back().next().is_some() {
+            section.part {
+                (subheading("letter-own-replies"))
+                (ledger(proceeding.written_back(), |own| html! {
+                    p { b { (bdi(&wording::own_reply_title(view, lang, own))) } }
+                    p.soft { (long_date(own.mailing.day().0, lang)) }
+                    (folded("letter-reply-read", quotation(&own.subject, &own.text, &own.files, &own.kept)))
+                }))
+            }
+        }
+        @if can_reply(view) && !proceeding.replies.iter().any(|reply| reply.kind == ReplyKind::Reply && reply.sure) {
+            (link_line(below(view, "reply"), "letter-own-do-other"))
+        }
+    }
 }

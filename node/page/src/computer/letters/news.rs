@@ -28,7 +28,7 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
         let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
         let is_automatic = reply.kind == ReplyKind::Automatic && reply.may_answer() && !reply.aside;
         let is_awaited = view.standing.next == NextStep::Remind && !proceeding.has_filed(reply);
-        proceeding.is_open(reply) || (is_automatic && is_fresh && is_awaited)
+        proceeding.is_open(reply) || (is_automatic && is_fresh && is_awaited && !proceeding.has_replied_to(reply))
     };
     let open = proceeding.arrived().into_iter().filter(is_news);
     let reply = open.max_by_key(|reply| (reply.kind == ReplyKind::Reply, reply.sure))?;
@@ -50,6 +50,13 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
     let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
     let item = if reply.is_doubtful() { item.doubtful() } else { item };
     Some(if reply.kind == ReplyKind::Reply { item.notice(title, line) } else { item })
+}
+
+/// The news that the user's own reply bounced, or may not have left.
+fn lost_reply_news(view: &LetterJson) -> Option<Item> {
+    let (own, lang) = (view.proceeding.lost_reply()?, lang());
+    let (title, line) = (wording::own_reply_title(view, lang, own), wording::subject(view, lang));
+    Some(Item::new(Rank::Overdue, title.render(), path(&view.proceeding.request), line.render()))
 }
 
 /// Returns news items for replies, for the answers that companies owe and for the letters that wait.
@@ -110,9 +117,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     };
     let news = |request: &RequestJson| {
         let reply = request.letter.as_ref().and_then(reply_news);
-        let own = item(request, reply.is_some()).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        let has_mail = reply.is_some() || request.letter.iter().any(|view| view.proceeding.has_unfiled_reply());
+        let own = item(request, has_mail).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        let lost = request.letter.as_ref().and_then(lost_reply_news);
         // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
-        [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply]
+        [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply, lost]
     };
     Ok(requests.iter().flat_map(news).flatten().chain(drafts).collect())
 }

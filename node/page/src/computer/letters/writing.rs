@@ -203,7 +203,7 @@ fn to_copy(id: &str, text: &str, lang: &str) -> Markup {
 }
 
 /// Opens the letter in the mail program, or has it copied into webmail.
-fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
+pub fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
     html! {
         div.part {
             (action_to(letter_format::mailto(letter), "letter-open-mail"))
