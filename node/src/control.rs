@@ -181,6 +181,7 @@ mod contract {
             "post /v1/wishes/{id}/preview",
             "post /v1/wishes/{id}/publish",
             "post /v1/wishes/{id}/send",
+            "post /v1/wishes/{id}/switch",
             "get /v1/wishes/{id}/offers",
             "post /v1/wishes/{id}/offers",
             "post /v1/compared/{offer}/remove",

@@ -300,8 +300,11 @@ def strangers(lab):
     assert [(o["from"], o["checked_by"], o["asks"]) for o in found] == [
         (c.domain, "market", [NAME]) for c in (ohm, watt, volt)
     ] and len(volt.do("intents")) == 1, found
+    assert "closed" not in volt.do("offers")[0]
     choose(ana, found[0], ohm)
     soon(lambda: not volt.do("intents") and not watt.do("intents"), "the end of the wish")
+    assert [c.do("offers")[0].get("closed") for c in (volt, watt, ohm)] == [True, True, None]
+    assert ana.do("intent", "list")[0]["switch"] == {"stage": "chosen"}
     assert len(ana.do("peers")) == 1
 
 

@@ -4,8 +4,9 @@
 //! direction marks and its runs of white space.
 
 mod amount;
+mod switch;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use allod_protocol::{
     exchanges::wishes::{FollowView, WishState},
@@ -13,7 +14,7 @@ use allod_protocol::{
 };
 use serde_json::Value;
 
-pub use self::amount::*;
+pub use self::{amount::*, switch::*};
 use crate::{ClauseJson, FieldJson, Items, Letter, Listing, Time, ToldJson, Word, to_texts};
 
 operations! {
@@ -44,6 +45,14 @@ operations! {
 
     /// Cancels a choice that still waits. The wish stays, with its offers.
     POST "/v1/wishes/{id}/cancel" CancelChoice[id] -> WishJson;
+
+    /// Notes how far the switch to the chosen offer has come, or which contract it replaces. Nothing leaves.
+    POST "/v1/wishes/{id}/switch" NoteSwitch[id] {
+        /// `chosen`, `confirmed`, `done` or `dropped`.
+        stage: Option<String>,
+        /// The `record` of a contract, `current` for the offer that was typed in as the current one, or `none`.
+        replaces: Option<String>,
+    } -> WishJson;
 
     /// Shows all that would leave with a wish. Nothing leaves.
     #[serde(transparent)]
@@ -83,7 +92,7 @@ operations! {
     #[serde(transparent)]
     POST "/v1/compared/{offer}/preview" PreviewChoice[offer](body: ChoiceRequest) -> ChoicePreviewJson;
 
-    /// Chooses an offer, and waits at most five seconds for the loan.
+    /// Chooses an offer, and waits at most five seconds for the loan. The choice of a typed offer is only noted.
     #[serde(transparent)]
     POST "/v1/compared/{offer}/accept" ChooseOffer[offer](body: ChoiceRequest) -> ChoiceJson;
 
@@ -110,6 +119,13 @@ operations! {
     POST "/v1/peers/{name}/unfollow" UnfollowOffers[name] -> FollowedJson;
 }
 
+/// Where the user types how many kWh of electricity they use in a year.
+pub const YEARLY_KWH: &str = "preference/energy/yearly_kwh";
+/// A figure outside this range is a typing mistake, and is not used.
+pub const YEARLY_KWH_RANGE: RangeInclusive<u32> = 1..=1_000_000;
+/// With readings for this many days, the typed figure is no longer used.
+pub const READING_DAYS_ENOUGH: u16 = 90;
+
 states! {
     /// How a wish reaches companies.
     pub enum WishChannel { Market = "market", Allod = "allod", Letter = "letter" }
@@ -121,7 +137,7 @@ states! {
     pub enum CheckedBy { Market = "market", Me = "me" }
 
     /// How far a choice has come.
-    pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed" }
+    pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed", Noted = "noted" }
 }
 
 json_structs! {
@@ -146,6 +162,8 @@ json_structs! {
         sent_to: Vec<String>,
         /// The user's last choice, also if that failed. The wish is then open again until its end.
         choice?: Option<ChoiceJson>,
+        /// What follows the choice, unless that has failed.
+        switch?: Option<SwitchJson>,
     }
 }
 
@@ -269,6 +287,8 @@ json_structs! {
         currency: Option<String>,
         /// The readings that prices by kWh were computed from, if there are any.
         usage: Option<UsageJson>,
+        /// The yearly kWh that the user typed, if prices were computed from that instead.
+        typed_kwh?: Option<u64>,
         /// Each market in use. One that was asked saw the user's IP address, and the wish's category and country.
         markets: Vec<MarketUseJson>,
         /// How many standing offers of markets are left out since the user blocked their domain.
@@ -317,7 +337,8 @@ json_structs! {
         /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
         saves?: Option<OfferAmount> as Option<String>,
         estimated: bool,
-        /// Why it is: `few_days` were scaled up to a year, or `coarse_readings` were spread evenly over their hours.
+        /// Why it is: `few_days` were scaled up to a year, `coarse_readings` were spread evenly over their hours, or
+        /// `typed_usage` stands in for readings.
         estimated_because: Vec<String>,
         /// The price as the seller states it.
         tariff: TariffJson,
@@ -472,7 +493,7 @@ json_structs! {
     #[derive(Clone)]
     pub struct ChoiceJson {
         offer: String,
-        /// `lent`, `queued` or `failed`. Choosing itself never answers the last.
+        /// `lent`, `queued`, `noted` for a typed offer, or `failed`. Choosing itself never answers the last.
         state: Word<ChoiceState> as String,
         name: String,
         from: String,

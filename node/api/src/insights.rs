@@ -160,6 +160,8 @@ json_structs! {
         label?: Option<String>,
         /// The cancellation that ends it.
         cancelled?: Option<CancelledJson>,
+        /// The wish whose chosen offer replaces it.
+        replaced_by?: Option<String>,
     }
 }
 

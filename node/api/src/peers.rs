@@ -235,6 +235,17 @@ json_structs! {
         waits_for: Vec<String>,
         /// How many other customers have this one's customer number.
         sharing_number: u64,
+        /// What this customer chose among the company's standing offers and its 200 newest others, newest first.
+        chosen?: Vec<ChosenOfferJson> = Vec::new(),
+    }
+
+    /// An offer that a customer chose.
+    pub struct ChosenOfferJson {
+        offer: String,
+        name: String,
+        at: Time,
+        /// The whole offer, as its file.
+        file: serde_json::Value as Object,
     }
 
     /// What a customer lends for one purpose.

@@ -151,6 +151,8 @@ json_structs! {
         issued_ms?: Option<u64>,
         /// The wish that it answers, if it is a quote.
         intent?: Option<String>,
+        /// Present if that wish is no longer open, and this quote was not chosen. The seller is not told why.
+        closed?: bool,
         /// The customer whose wish that is. At the gateway it is their `c-` id.
         peer?: Option<String>,
         /// Present if the company signs that customer's terms when they choose it.
@@ -169,6 +171,12 @@ json_structs! {
 }
 
 impl OwnOfferJson {
+    /// Whether it is a quote that its buyer chose.
+    #[must_use]
+    pub fn is_won(&self) -> bool {
+        self.intent.is_some() && !self.chosen_by.is_empty()
+    }
+
     /// Whether the company has ended it before its time.
     #[must_use]
     pub fn is_taken_down(&self) -> bool {

@@ -2,9 +2,11 @@
 //!
 //! An answer that has left this month comes from the engine. Any other is computed when it is needed and is not stored.
 
+use allod_api::{YEARLY_KWH, YEARLY_KWH_RANGE};
 use allod_core::{
     computed::{self, AsOf, Lack},
     failure::NodeRefusal,
+    index::Index,
 };
 use allod_protocol::{
     model::{
@@ -25,6 +27,9 @@ use crate::{
     index::with_index,
     server::{Api, Reply},
 };
+
+/// The yearly usage leaves as a multiple of this.
+const YEARLY_STEP_KWH: i64 = 500;
 
 /// One answer as it would leave now.
 pub struct Computed {
@@ -55,11 +60,26 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
     with_index(api, move |index| {
         let one = |answer| match fixed.iter().find(|one| one.is(answer, as_of.month())) {
             Some(one) => Computed { answer, value: Ok(one.value.clone()), is_fixed: true },
-            None => Computed { answer, value: computed::compute(index, answer, &as_of), is_fixed: false },
+            None => Computed { answer, value: compute(index, answer, &as_of), is_fixed: false },
         };
         answers.into_iter().map(one).collect()
     })
     .await
+}
+
+/// Computes an answer. A typed yearly usage stands in for missing readings, and is rounded as they are.
+fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, Lack> {
+    computed::compute(index, answer, as_of).or_else(|lack| {
+        let kwh = typed_kwh(index).filter(|_| answer == ComputedAnswer::EnergyYearly).ok_or(lack)?;
+        let rounded = (i64::from(kwh) + YEARLY_STEP_KWH / 2) / YEARLY_STEP_KWH * YEARLY_STEP_KWH;
+        Ok(Scalar::Integer(rounded.min(computed::YEARLY_MAX_KWH).into()))
+    })
+}
+
+/// The electricity that the user says they use in a year.
+pub fn typed_kwh(index: &Index) -> Option<u32> {
+    let (record, field) = YEARLY_KWH.rsplit_once('/')?;
+    index.text(record, field)?.parse().ok().filter(|kwh| YEARLY_KWH_RANGE.contains(kwh))
 }
 
 /// The values that leave under these selectors, for [`command::WithAnswers`].

@@ -71,16 +71,18 @@ wishes-usage = Energy costs are based on your own readings: { $kwh } kWh in { $d
         [one] one day.
        *[other] { $days } days.
     }
+wishes-usage-typed = You entered a yearly usage of { $kwh } kWh.
 wishes-offer-priced = { $from }, “{ $name }”: { $price } in the first year
 wishes-offer-about = { $from }, “{ $name }”: about { $price } in the first year
 wishes-offer-unpriced = { $from }, “{ $name }”: no price yet
-wishes-unpriced-no-readings = Allod needs your electricity readings to work out the cost: allod import FILE
+wishes-unpriced-no-readings = Allod needs your electricity readings (allod import FILE) or your yearly usage, for example: allod set preference/energy/yearly_kwh=3500
 wishes-unpriced-no-off-peak = Allod needs your meter’s off-peak hours, for example: allod set preference/energy/off_peak=22:00-06:00
 wishes-unpriced-unknown-zone = Its hours are in a time zone that Allod doesn’t recognise.
 wishes-unpriced-two-clocks = It mixes your meter’s hours with hours in a different time zone from yours, so Allod can’t work out the cost.
 wishes-unpriced-out-of-range = Its figures or your readings are too high to be realistic.
-wishes-estimated-few-days = This is an estimate: your readings cover less than a year, so they were scaled up.
-wishes-estimated-coarse-readings = This is an estimate: daily readings were spread evenly across the day.
+wishes-estimated-few-days = Energy costs are estimates: your readings cover less than a year, so they were scaled up.
+wishes-estimated-coarse-readings = Daily readings were spread evenly across the day to estimate the cost.
+wishes-estimated-typed-usage = Energy costs are estimates, based on the yearly usage you entered, spread evenly over day and night.
 wishes-offer-current = This is your current deal.
 wishes-offer-same = It costs the same as your current deal.
 wishes-offer-saves = It saves you { $saves } compared with your current deal.
@@ -136,6 +138,11 @@ wishes-waits = If the company is offline, Allod will keep trying for up to three
 wishes-cancelled = There’s no longer a pending choice for this quote request. Its offers have been kept.
 wishes-ask-choose = Choose the offer from { $from }?
 wishes-outside = The contract and payment are handled outside Allod.
+wishes-typed-untold = Allod only makes a note of your choice. Nothing is lent, and you’ll need to contact { $from } yourself.
+wishes-next-contact = Contact { $peer } to take up the offer, and ask for confirmation in writing.
+wishes-next-await = It’s now up to { $peer } to send you a contract or confirm your order. If you don’t hear within a few days, contact them.
+wishes-next-cancel = If this replaces a contract, don’t cancel it until the new one is confirmed. A new energy supplier usually ends the old contract for you. To cancel one yourself: allod rights request WHO cancel
+wishes-chose-noted = You chose the offer from { $from }, which you entered yourself.
 wishes-chose-lent = You chose “{ $name }” from { $from } and lent the details it asks for.
 wishes-chose-queued = You chose “{ $name }” from { $from }.
 wishes-chose-failed = Your choice of “{ $name }” from { $from } failed, and nothing was lent.

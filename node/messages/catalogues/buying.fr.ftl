@@ -71,16 +71,18 @@ wishes-usage = Les prix au kWh sont calculés sur vos propres relevés : { $kwh 
         [one] un jour.
        *[other] { $days } jours.
     }
+wishes-usage-typed = Vous avez indiqué une consommation de { $kwh } kWh par an.
 wishes-offer-priced = { $from }, « { $name } » : { $price } la première année
 wishes-offer-about = { $from }, « { $name } » : environ { $price } la première année
 wishes-offer-unpriced = { $from }, « { $name } » : pas encore de prix
-wishes-unpriced-no-readings = Il faut pour cela vos relevés d’électricité : allod import FICHIER
+wishes-unpriced-no-readings = Il faut vos relevés d’électricité (allod import FICHIER) ou votre consommation annuelle, par exemple : allod set preference/energy/yearly_kwh=3500
 wishes-unpriced-no-off-peak = Il faut les heures creuses de votre compteur, par exemple : allod set preference/energy/off_peak=22:00-06:00
 wishes-unpriced-unknown-zone = Ses horaires sont dans un fuseau qu’Allod ne connaît pas.
 wishes-unpriced-two-clocks = Elle mêle les heures de votre compteur et celles d’un autre fuseau que le vôtre, donc Allod ne la chiffre pas.
 wishes-unpriced-out-of-range = Ses chiffres, ou vos relevés, sont trop grands pour être vrais.
-wishes-estimated-few-days = Une estimation : vos relevés couvrent moins d’un an et ont été extrapolés.
-wishes-estimated-coarse-readings = Une estimation : des relevés journaliers ont été répartis également sur les heures.
+wishes-estimated-few-days = Le coût de l’énergie est une estimation : vos relevés couvrent moins d’un an, et ont été extrapolés.
+wishes-estimated-coarse-readings = Pour estimer le coût, les relevés journaliers ont été répartis également sur les heures.
+wishes-estimated-typed-usage = Le coût de l’énergie est une estimation, d’après la consommation annuelle que vous avez indiquée, répartie également sur toutes les heures.
 wishes-offer-current = C’est votre contrat actuel.
 wishes-offer-same = Elle coûte autant que votre contrat actuel.
 wishes-offer-saves = Elle fait économiser { $saves } par rapport à votre contrat actuel.
@@ -136,6 +138,11 @@ wishes-waits = Si l’entreprise est hors ligne, Allod réessaie pendant trois j
 wishes-cancelled = Il n’y a plus de choix en attente pour cette demande de devis. Ses offres sont conservées.
 wishes-ask-choose = Choisir l’offre faite par { $from } ?
 wishes-outside = Le contrat et le paiement se font en dehors d’Allod.
+wishes-typed-untold = Allod ne fait que noter votre choix. Rien n’est prêté, et c’est à vous de contacter { $from }.
+wishes-next-contact = Contactez { $peer } pour accepter son offre, et demandez une confirmation écrite.
+wishes-next-await = { $peer } doit maintenant vous envoyer un contrat ou confirmer votre commande. Sans nouvelles d’ici quelques jours, prenez contact.
+wishes-next-cancel = Si cette offre remplace un contrat, ne le résiliez pas avant la confirmation du nouveau. Un nouveau fournisseur d’énergie s’en charge en général. Pour résilier vous-même : allod rights request QUI cancel
+wishes-chose-noted = Vous avez choisi l’offre que vous aviez saisie pour { $from }.
 wishes-chose-lent = Vous avez choisi « { $name } » chez { $from }, et prêté ce que cette offre demande.
 wishes-chose-queued = Vous avez choisi « { $name } » chez { $from }.
 wishes-chose-failed = Votre choix de « { $name } » chez { $from } n’a pas abouti, et rien n’a été prêté.

@@ -85,6 +85,12 @@ wishes-page-meter-hours = Your meter’s off-peak hours
 wishes-page-meter-hours-hint = You’ll find them on your bill, for example 22:00-06:00 or 01:30-07:30, 12:30-14:30. They stay on this computer.
 wishes-page-meter-needed = An offer needs your off-peak hours
 wishes-page-meter-known = Your off-peak hours: { $hours }
+wishes-page-yearly-needed = How much electricity do you use?
+wishes-page-yearly-known = Your yearly usage: { $kwh }
+wishes-page-yearly = Yearly usage in kWh
+wishes-page-yearly-hint = You’ll find it on your bill or annual statement. Allod uses it on this computer to work out prices.
+wishes-page-yearly-wrong = Enter your yearly usage as a whole number of kWh, such as 3,500.
+wishes-page-yearly-import = Import meter readings instead
 
 ## Offers side by side.
 
@@ -105,9 +111,6 @@ wishes-page-about = about
 wishes-page-lowest = Lowest price
 wishes-page-first-year = in the first year, including tax
 wishes-page-no-price = No price yet
-wishes-page-needs-readings = Allod needs your electricity readings to work out the cost.
-wishes-page-needs-hours = Allod needs your meter’s off-peak hours to work out the cost.
-wishes-page-readings-how = To compare prices per kWh, Allod needs your electricity readings. Download them from your network operator or supplier (half-hourly if possible), then import the file.
 wishes-page-not-eligible = You can’t choose this offer because one of its requirements isn’t met.
 wishes-page-against-terms = It doesn’t accept your terms, so you can’t choose it under them.
 wishes-page-row-price = Price breakdown
@@ -116,6 +119,9 @@ wishes-page-row-criteria = Requirements
 wishes-page-row-learns = What you’d lend
 wishes-page-row-terms = Your terms
 wishes-page-row-origin = Source
+wishes-page-terms-refused = Not accepted
+wishes-page-by-market = According to a market.
+wishes-page-unchecked = A market says which website each of its offers is from. Allod only checks that when you choose one.
 wishes-page-unstated = not stated
 wishes-page-no-criteria = none
 wishes-page-percent = { $number }%
@@ -206,6 +212,34 @@ wishes-page-delicate-income = This offer requires your income, which is sensitiv
 wishes-page-their-terms = Its terms, not yours
 wishes-page-their-terms-how = { $peer } doesn’t accept your terms. If you choose it, you’ll lend under these terms instead.
 wishes-page-choice-closes = Choosing an offer closes the quote request. Allod only tells the other companies that it has ended.
+wishes-switch-title = What happens next
+wishes-switch-confirm = Get confirmation from { $peer }
+wishes-switch-confirmed = You have confirmation from { $peer }
+wishes-switch-is-confirmed = I’ve had confirmation
+wishes-switch-drop = It isn’t going ahead
+wishes-switch-dropped = This didn’t go ahead
+wishes-switch-undo = Undo
+wishes-switch-end-old = Make sure your old contract ends
+wishes-switch-old = This offer replaces your contract with { $contract }.
+wishes-switch-old-guessed = Going by your payments, this offer probably replaces your contract with { $contract }.
+wishes-switch-correct = Not the right contract?
+wishes-switch-pick = Does this replace one of your contracts?
+wishes-switch-which = Contract it replaces
+wishes-switch-none = None
+wishes-switch-wait = Don’t cancel your old contract until the new one is confirmed.
+wishes-switch-ends-energy = Your new energy supplier usually ends the old contract for you. Only cancel it yourself if they ask you to or you’re moving house, as your supply could be cut off.
+wishes-switch-ends-phone = If you’re keeping your number, your new provider usually ends the old contract, and cancelling it yourself could mean losing the number. Otherwise, ask whether you need to cancel.
+wishes-switch-ends-insurance = Ask your new insurer whether they’ll cancel the old policy for you. If not, cancel it yourself, with no gap in your cover.
+wishes-switch-ends-same = You seem to be staying with the same company. Ask them to move you to the new offer, so you don’t need to cancel.
+wishes-switch-ends-other = You’ll usually need to cancel the old contract yourself.
+wishes-switch-cancel = Cancel it myself
+wishes-switch-is-done = It’s taken care of
+wishes-switch-cancellation = See your cancellation
+wishes-switch-done = Nothing more to do here
+wishes-switch-see = See next steps
+wishes-switch-see-choice = See the offer you chose
+wishes-switch-news-end = Make sure your contract with { $peer } ends
+wishes-switch-news-guessed = The offer you chose probably replaces it.
 
 ## Where offers come from.
 

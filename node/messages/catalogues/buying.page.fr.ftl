@@ -85,6 +85,12 @@ wishes-page-meter-hours = Les heures creuses de votre compteur
 wishes-page-meter-hours-hint = Elles figurent sur votre facture, par exemple 22h-6h ou 1h30-7h30, 12h30-14h30. Elles restent sur cet ordinateur.
 wishes-page-meter-needed = Une offre a besoin de vos heures creuses
 wishes-page-meter-known = Vos heures creuses : { $hours }
+wishes-page-yearly-needed = Combien d’électricité consommez-vous ?
+wishes-page-yearly-known = Votre consommation annuelle : { $kwh }
+wishes-page-yearly = Consommation annuelle en kWh
+wishes-page-yearly-hint = Elle figure sur votre facture ou votre bilan annuel. Allod s’en sert sur cet ordinateur pour calculer les prix.
+wishes-page-yearly-wrong = Indiquez votre consommation annuelle en kWh, sans décimales, par exemple 3 500.
+wishes-page-yearly-import = Importer plutôt des relevés
 
 ## Les offres côte à côte.
 
@@ -105,9 +111,6 @@ wishes-page-about = environ
 wishes-page-lowest = Le prix le plus bas
 wishes-page-first-year = TTC, la première année
 wishes-page-no-price = Pas encore de prix
-wishes-page-needs-readings = Allod a besoin de vos relevés d’électricité.
-wishes-page-needs-hours = Allod a besoin des heures creuses de votre compteur.
-wishes-page-readings-how = Un prix au kWh demande vos propres relevés d’électricité. Téléchargez-les chez votre gestionnaire de réseau ou votre fournisseur, à la demi-heure si possible, puis importez le fichier.
 wishes-page-not-eligible = Vous ne pouvez pas la choisir : un de ses critères n’est pas rempli.
 wishes-page-against-terms = Elle n’accepte pas vos conditions : vous ne pouvez pas la choisir telle quelle.
 wishes-page-row-price = Détail du prix
@@ -116,6 +119,9 @@ wishes-page-row-criteria = Ses critères
 wishes-page-row-learns = Ce que vous prêteriez
 wishes-page-row-terms = Vos conditions
 wishes-page-row-origin = Provenance
+wishes-page-terms-refused = Non acceptées
+wishes-page-by-market = D’après un marché.
+wishes-page-unchecked = Un marché indique de quel site vient chacune de ses offres. Allod ne le vérifie que lorsque vous en choisissez une.
 wishes-page-unstated = non précisé
 wishes-page-no-criteria = aucun
 wishes-page-percent = { $number } %
@@ -206,6 +212,34 @@ wishes-page-delicate-income = Cette offre exige vos revenus, une information sen
 wishes-page-their-terms = Ses conditions, pas les vôtres
 wishes-page-their-terms-how = { $peer } n’accepte pas vos conditions. En choisissant cette offre, vous prêtez aux conditions suivantes.
 wishes-page-choice-closes = Choisir met fin à la demande de devis. Allod dit seulement aux autres entreprises qu’elle a pris fin.
+wishes-switch-title = Les prochaines étapes
+wishes-switch-confirm = Faites confirmer l’offre par { $peer }
+wishes-switch-confirmed = { $peer } vous a donné sa confirmation
+wishes-switch-is-confirmed = J’ai reçu la confirmation
+wishes-switch-drop = Cela ne se fera pas
+wishes-switch-dropped = Ce choix est resté sans suite
+wishes-switch-undo = Revenir en arrière
+wishes-switch-end-old = Assurez-vous que l’ancien contrat prend fin
+wishes-switch-old = Cette offre remplace votre contrat chez { $contract }.
+wishes-switch-old-guessed = D’après vos paiements, cette offre remplace sans doute votre contrat chez { $contract }.
+wishes-switch-correct = Ce n’est pas le bon contrat ?
+wishes-switch-pick = Cette offre remplace-t-elle un de vos contrats ?
+wishes-switch-which = Contrat remplacé
+wishes-switch-none = Aucun
+wishes-switch-wait = Ne résiliez pas l’ancien contrat avant la confirmation du nouveau.
+wishes-switch-ends-energy = En général, votre nouveau fournisseur d’énergie résilie pour vous. Ne le faites vous-même qu’à sa demande ou si vous déménagez : vous risqueriez une coupure.
+wishes-switch-ends-phone = Si vous gardez votre numéro, le nouvel opérateur résilie en général pour vous, et le faire vous-même pourrait vous le faire perdre. Sinon, demandez-lui si vous devez résilier.
+wishes-switch-ends-insurance = Demandez à votre nouvel assureur s’il résilie pour vous. Sinon, faites-le vous-même, sans interrompre votre couverture.
+wishes-switch-ends-same = Vous semblez rester dans la même entreprise. Demandez-lui de passer à la nouvelle offre, pour ne pas avoir à résilier.
+wishes-switch-ends-other = En général, c’est à vous de résilier l’ancien contrat.
+wishes-switch-cancel = Résilier moi-même
+wishes-switch-is-done = C’est réglé
+wishes-switch-cancellation = Voir votre résiliation
+wishes-switch-done = Plus rien à faire ici
+wishes-switch-see = Voir les étapes
+wishes-switch-see-choice = Voir l’offre choisie
+wishes-switch-news-end = Assurez-vous que votre contrat chez { $peer } prend fin
+wishes-switch-news-guessed = L’offre que vous avez choisie le remplace sans doute.
 
 ## D’où viennent les offres.
 

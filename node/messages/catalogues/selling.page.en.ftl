@@ -32,7 +32,12 @@ offers-chosen-count = { $count ->
     [1000] Chosen by at least { $count } people
    *[other] Chosen by { $count } people
  }
-offers-chosen-how = Open a customer’s page to see what they lend you. The contract and payment are between you and them, outside Allod.
+offers-chosen-how = Open a customer’s page to see what they lend you.
+offers-customer-chose = { $count ->
+    [one] Chosen offer
+   *[other] Chosen offers
+ }
+offers-chosen-next = If you haven’t yet, send the contract or confirm the order, outside Allod. Choosing an offer doesn’t commit a customer to buying.
 offers-who-may = Who can choose it
 offers-no-criteria = Everyone
 offers-only-wisher = Only the person who made this quote request
@@ -166,4 +171,11 @@ offers-today-markets = { $count ->
     [one] One quote request is open at your markets
    *[other] { $count } quote requests are open at your markets
  }
-offers-today-chosen = { $who } chose { $offer }.
+offers-today-chosen = { $count ->
+    [one] A customer
+    [1000] At least { $count } customers
+   *[other] { $count } customers
+ } chose { $offer }
+offers-today-customer = View customer
+offers-notice-chosen = A customer chose one of your offers.
+offers-notice-chosen-how = Open Allod to see who it is.

@@ -32,7 +32,12 @@ offers-chosen-count = { $count ->
     [1000] Choisie par au moins { $count } personnes
    *[other] Choisie par { $count } personnes
  }
-offers-chosen-how = La fiche d’un client montre ce qu’il vous prête. Le contrat et le paiement se règlent entre vous, en dehors d’Allod.
+offers-chosen-how = La fiche d’un client montre ce qu’il vous prête.
+offers-customer-chose = { $count ->
+    [one] Offre choisie
+   *[other] Offres choisies
+ }
+offers-chosen-next = Si ce n’est pas déjà fait, envoyez le contrat ou confirmez la commande, en dehors d’Allod. Choisir une offre n’engage pas un client à acheter.
 offers-who-may = Qui peut la choisir
 offers-no-criteria = Tout le monde
 offers-only-wisher = Seulement la personne qui a fait cette demande de devis
@@ -166,4 +171,11 @@ offers-today-markets = { $count ->
     [one] Une demande de devis est ouverte sur vos marchés
    *[other] { $count } demandes de devis sont ouvertes sur vos marchés
  }
-offers-today-chosen = { $who } a choisi { $offer }.
+offers-today-chosen = { $count ->
+    [one] Un client a
+    [1000] Au moins { $count } clients ont
+   *[other] { $count } clients ont
+ } choisi { $offer }
+offers-today-customer = Voir sa fiche
+offers-notice-chosen = Un client a choisi une de vos offres.
+offers-notice-chosen-how = Ouvrez Allod pour voir de qui il s’agit.

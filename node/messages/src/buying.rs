@@ -2,8 +2,9 @@
 
 use std::{cmp::Ordering, fmt::Display};
 
-use allod_api::{ComparedJson, FieldJson, OfferAmount, value_text};
+use allod_api::{ChoiceJson, ChoiceState, ComparedJson, FieldJson, OfferAmount, value_text};
 use allod_protocol::model::market::ComputedAnswer;
+use itertools::Itertools;
 use rust_decimal::Decimal;
 use serde_json::Value;
 
@@ -32,6 +33,17 @@ pub fn saving(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
         Ordering::Equal => "wishes-offer-same".into(),
         Ordering::Greater => msg!("wishes-offer-saves", saves),
     })
+}
+
+/// The message that says how the user gets from a choice to a contract. It takes the company as `peer`.
+pub fn next_step(choice: &ChoiceJson) -> &'static str {
+    if choice.state == ChoiceState::Noted { "wishes-next-contact" } else { "wishes-next-await" }
+}
+
+/// Says why some of these prices are estimates, with each reason once.
+pub fn estimates<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<Message> {
+    let reasons = offers.into_iter().flat_map(|offer| &offer.estimated_because).unique();
+    reasons.map(|why| format!("wishes-estimated-{}", why.replace('_', "-")).into()).collect()
 }
 
 /// The messages that say whether later changes to these values leave too.

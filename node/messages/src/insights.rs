@@ -31,6 +31,7 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
         count: contract.payments.len() as u64,
         label: None,
         cancelled: None,
+        replaced_by: None,
     }
 }
 

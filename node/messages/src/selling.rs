@@ -1,6 +1,6 @@
 //! Describes wishes and offers in plain text, for the page and the terminal of a company.
 
-use allod_api::{IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word};
+use allod_api::{IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson};
 use allod_protocol::model::market::ComputedAnswer;
 use itertools::Itertools;
 use serde_json::Value;
@@ -48,13 +48,22 @@ pub fn price(lang: Lang, file: &Value) -> String {
 /// In a word or two, where an offer stands.
 pub fn state(lang: Lang, offer: &OwnOfferJson) -> String {
     let is_leaving = offer.is_taken_down() && offer.state == OfferDelivery::Queued;
-    let word = if is_leaving { "leaving" } else { offer.ended.as_ref().map_or(offer.state.as_str(), Word::as_str) };
+    let word = match &offer.ended {
+        Some(_) if is_leaving => "leaving",
+        Some(why) => why.as_str(),
+        None if offer.is_won() => "chosen",
+        None if offer.closed => "closed",
+        None => offer.state.as_str(),
+    };
     Messages::of(lang).text(format!("offers-state-{word}"))
 }
 
 /// Who has an offer and who lacks it, in sentences.
 pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let messages = Messages::of(lang);
+    if offer.closed {
+        return vec![messages.text(if offer.peer.is_some() { "offers-closed" } else { "offers-closed-at-markets" })];
+    }
     let what = if offer.ended.is_some() { "withdrawal" } else { "offer" };
     let market = |place: &OfferPlaceJson| {
         let market = &place.market;

@@ -8,4 +8,5 @@ pub mod market_sync;
 mod publishing;
 mod ranking;
 pub(crate) mod routes;
+pub(crate) mod switches;
 mod views;

@@ -1,9 +1,12 @@
 //! Tests of wishes, offers and choices between real nodes. The stories with markets are in `tests/lab/buying.py`.
 
-use allod_tests::process::{Engine, Node, World, control::request, eventually, pair};
+use allod_tests::process::{Engine, Node, World, control::request, eventually, has_tool, pair, until};
 use serde_json::{Value, json};
 
-use crate::routers::holds_in;
+use crate::{
+    insights::{bring_statement, clock_at, enter, read},
+    routers::holds_in,
+};
 
 const NAME: &str = "contact/me/name";
 
@@ -34,7 +37,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     let rows = Value::from_iter(found.iter().map(|one| json!([one["from"], one["saves"], one["over_max"]])));
     assert_eq!(rows, json!([["Near", "249.50 EUR", false], ["Now", null, true], ["Far", null, false]]));
     assert!(ana.types(&format!("offer list {wish} --lang fr")).good().said().contains("économiser 249,50\u{a0}€"));
-    assert_eq!(ana.refused(&format!("offer accept {} --yes", text(&found[0]["offer"]))).exit, 5);
+    assert_eq!(ana.refused(&format!("offer accept {} --yes", text(&found[1]["offer"]))).exit, 5, "she has it");
     ana.does(&format!("offer remove {}", text(&found[2]["offer"])));
     offers(&ana, &wish, 2);
 
@@ -44,6 +47,71 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
     let letter = std::fs::read_to_string(file).unwrap();
     assert!(letter.contains("Un studio.") && !letter.contains("twins") && !letter.contains("800"), "{letter}");
     assert_eq!(ana.refused(&format!("intent publish {wish} --yes")).exit, 5, "she has no market");
+
+    let accept = format!("offer accept {} --yes", text(&found[0]["offer"]));
+    assert!(ana.types(&accept).good().said().contains("Contact Near to take up the offer"));
+    ana.refused(&accept);
+    let chosen = ana.items("intent list").remove(0);
+    assert_eq!((&chosen["state"], &chosen["switch"]["replaces"]["company"]), (&json!("chosen"), &json!("Now")));
+}
+
+#[test]
+fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_with() {
+    if !has_tool("faketime") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let [mut ana, loser] = [("ana", "person"), ("loser", "vendor")].map(|(name, kind)| {
+        let mut node = world.home(name, kind);
+        node.environment = clock_at("2031-01-06");
+        node.started()
+    });
+    pair(&loser, &ana);
+    let paid = |month| format!("2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n", 68 + month / 12 * 11);
+    bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
+    ana.does("set contact/me/name=Ana contact/me/country=FR");
+    let wish = text(&ana.does("intent add Power --category energy")["intent"]);
+    let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
+    let [tariff, usage, switch] = ["tariff", "usage", "switch"].map(|word| format!("{home}/{word}"));
+    page.submit(&tariff, &tariff, "from=Lumen&monthly=10&kwh=0,20&currency=EUR");
+    page.submit(&tariff, &tariff, "from=Tilleul&kwh=0.30&currency=EUR");
+    assert!(page.submit(&home, &usage, "kwh=31,5").body.contains("value=\"31,5\""));
+    page.submit(&home, &usage, "kwh=3,141");
+    let lumen = offers(&ana, &wish, 2).remove(0);
+    assert_eq!((&lumen["price"], &lumen["estimated"]), (&json!("748.20 EUR"), &json!(true)));
+    assert_eq!(read(&mut page, &home).matches("are estimates").count(), 1);
+
+    ana.does(&format!("intent send {wish} loser --tell answer/energy/yearly --yes"));
+    let asked = eventually("the wish arrives", 60, || loser.items("intents").pop());
+    assert_eq!(asked["tells"], json!({ "answer/energy/yearly": 3000 }));
+    let quote = loser.does(&format!("offer make {} --price '900 EUR'", text(&asked["intent"])));
+    assert!(quote["closed"].is_null() && read(&mut page, "/").contains("Compare offers"));
+    ana.does(&format!("offer accept {} --yes", text(&lumen["offer"])));
+    until("the other seller hears of it", 60, || loser.items("offers")[0]["closed"] == true);
+    assert!(read(&mut enter(&loser), "/shop/all-offers").contains("quote request closed"));
+
+    ana.stop();
+    ana.start();
+    let mut page = enter(&ana);
+    assert!(read(&mut page, &home).contains("probably replaces your contract with Ondelle"));
+    let old = ana.items("intent list")[0]["switch"]["replaces"].take();
+    let phrases = ["Compare offers", "Get confirmation from Lumen", "Make sure your contract with Ondelle"];
+    for (form, expected) in [
+        ("stage=dropped", [true, false, false]),
+        ("stage=chosen", [false, true, false]),
+        ("replaces=none", [true, true, false]),
+        (format!("replaces={}", text(&old["record"])).as_str(), [false, true, false]),
+        ("stage=done", [false, false, false]),
+        ("stage=confirmed", [false, false, true]),
+    ] {
+        page.submit(&home, &switch, form);
+        let today = read(&mut page, "/");
+        assert_eq!(phrases.map(|phrase| today.contains(phrase)), expected, "{form}: {today}");
+    }
+    assert!(page.get(&home).body.contains("right=cancel"));
+    page.submit(&home, "/requests/notice", &format!("who={}&kind=energy&by=button", text(&old["company"])));
+    let today = read(&mut page, "/");
+    assert!(phrases.iter().all(|phrase| !today.contains(phrase)), "{today}");
 }
 
 #[test]
@@ -84,6 +152,10 @@ fn a_choice_lends_only_what_was_shown() {
     assert!(ana.types(&format!("offer accept {van} --yes")).good().said().contains("Anastasia"));
     shop.awaits(NAME, "ana", "Anastasia");
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
+    assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));
+    let (mut page, customer) = (enter(&shop), text(&shop.items("peers")[0]["id"]));
+    assert!(read(&mut page, "/").contains("A customer chose Van"));
+    assert!(read(&mut page, &format!("/customers/{customer}")).contains("Chosen offerVan"));
 }
 
 #[test]

@@ -1,20 +1,44 @@
 //! The routes behind the screen of one peer: what goes on with it, and the values that a customer lends.
 
-use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, to_texts};
-use allod_formats::json;
+use std::cmp::Reverse;
+
+use allod_api::{ChosenOfferJson, DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, to_texts};
+use allod_formats::{json, offer};
 use allod_protocol::{
+    exchanges::offers::{self, OwnView},
     operations::dealings::DealingsWith,
-    step::command::{self, Mode, Usage},
+    step::command::{self, Mode, Page, Usage},
 };
 
 use crate::server::{Api, Reply, Routes, input::read_purpose};
+
+/// A customer's choices are looked for among the standing offers, and so many of the newest others.
+const OFFERS_READ: usize = 200;
 
 pub fn routes() -> Routes {
     routes!("peers", [dealings, read_lent])
 }
 
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
-    Ok(api.output(DealingsWith(name)).await?.into())
+    let dealings = api.output(DealingsWith(name.clone())).await?.into();
+    let chosen = if api.is_company() { chosen_offers(&api, name).await? } else { Vec::new() };
+    Ok(DealingsJson { chosen, ..dealings })
+}
+
+async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
+    let person = api.output(command::Peer { name }).await?.id;
+    let mut newest = api.output(offers::List(Page { limit: OFFERS_READ, after: None })).await?;
+    if newest.next.is_some() {
+        newest.items.retain(|view| view.wish.is_some() || view.ended.is_some());
+        newest.items.extend(api.output(offers::Standing).await?);
+    }
+    let theirs = |view: OwnView| {
+        let at = Time(view.chosen_by.iter().find(|by| by.person == person)?.at);
+        Some(ChosenOfferJson { offer: view.id.long(), file: offer::write(&view.offer), name: view.offer.name, at })
+    };
+    let mut chosen = Vec::from_iter(newest.items.into_iter().filter_map(theirs));
+    chosen.sort_by_key(|one| Reverse(one.at));
+    Ok(chosen)
 }
 
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {

@@ -114,7 +114,8 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         }
     })?;
     for wish in &wishes {
-        let unfinished = wish.choice.iter().filter(|choice| choice.state != ChoiceState::Lent);
+        let unfinished =
+            wish.choice.iter().filter(|choice| choice.state != ChoiceState::Lent && choice.state != ChoiceState::Noted);
         let lines = unfinished.map(lines::choice);
         for line in lines.chain(lines::problems(&wish.waits_for)) {
             print(&labelled(short_form(&wish.intent), line))?;

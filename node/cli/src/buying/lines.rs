@@ -95,7 +95,6 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
         (Some(_), false) => "wishes-offer-priced",
     };
     let mut lines = offer.unpriced_because.iter().map(|word| worded("wishes-unpriced", word)).collect_vec();
-    lines.extend(offer.estimated_because.iter().map(|word| worded("wishes-estimated", word)));
     lines.extend(saving(locale(), offer).map(translate));
     lines.extend(those(&[
         ("wishes-offer-current", offer.current),

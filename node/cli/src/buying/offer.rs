@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChooseOffer, CompareOffers,
+    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChoiceState, ChooseOffer, CompareOffers,
     ComparisonJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, OfferIdJson, PreviewChoice,
     RemoveTypedOffer, Request, Text, TypeOffer, UnblockDomain, UnfollowOffers,
 };
@@ -173,6 +173,8 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     }
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     print_lines(comparison.usage.iter().map(lines::usage))?;
+    print_lines(comparison.typed_kwh.map(|kwh| translate(msg!("wishes-usage-typed", kwh))))?;
+    print_lines(buying::estimates(&comparison.items).into_iter().map(translate))?;
     print_lines(lines::problems(&comparison.markets))?;
     if comparison.blocked > 0 {
         say(msg!("wishes-left-out", ..facts))?;
@@ -182,7 +184,7 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     if comparison.items.is_empty() {
         say(msg!("wishes-offers-none", ..facts))?;
     }
-    match comparison.items.iter().any(|offer| offer.eligible && offer.takes_terms == Some(true)) {
+    match comparison.items.iter().any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false)) {
         true if is_open => say(msg!("wishes-next-choose", ..facts))?,
         false if is_open && comparison.items.len() < 2 => say(msg!("wishes-next-type", ..facts))?,
         _ => {}
@@ -204,7 +206,11 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
     let choice = session.answer(ChooseOffer::new(preview.offer.offer, request)).await?;
     print(&lines::choice(&choice))?;
-    say("wishes-outside")
+    say("wishes-outside")?;
+    if choice.state != ChoiceState::Queued {
+        say(msg!(buying::next_step(&choice), peer = &choice.from))?;
+    }
+    say("wishes-next-cancel")
 }
 
 /// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
@@ -231,6 +237,11 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
         markets = preview.markets.join(", ")
     );
     let mut lines = lines::offer(offer);
+    lines.extend(buying::estimates([offer]).into_iter().map(translate));
+    if offer.is_typed() {
+        lines.extend([translate(msg!("wishes-typed-untold", ..facts)), translate("wishes-page-choice-closes")]);
+        return lines;
+    }
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
         (true, true) => "wishes-lends-nothing",
         (true, false) => "wishes-lends-none-named",

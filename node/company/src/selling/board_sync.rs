@@ -14,7 +14,7 @@ use allod_core::{failure::Failure, market::client::Client, system::locked};
 use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
-    model::market::{Board, IntentId, MarketUrl},
+    model::market::{Board, Category, IntentId, MarketUrl},
     peer::markets::Market,
     step::command::WatchEvent,
     wire::post::Wish,
@@ -88,6 +88,14 @@ impl BoardSync {
     pub fn behind(&self) -> Vec<MarketUrl> {
         let readings = locked(&self.readings);
         readings.iter().filter(|(_, reading)| !*locked(&reading.is_current)).map(|(url, _)| url.clone()).collect()
+    }
+
+    /// Whether a wish has left the boards of its category. That is known only while all of them are read to their end.
+    pub fn has_lost(&self, wish: IntentId, category: Category) -> bool {
+        let markets = Vec::from_iter(locked(&self.readings).keys().cloned());
+        let (is_current, boards) = (self.behind().is_empty(), self.boards());
+        let is_followed = markets.iter().flat_map(|url| boards.boards_at(url)).any(|board| board.category == category);
+        is_current && is_followed && !boards.is_cut() && boards.whole(wish).is_none()
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
@@ -200,6 +208,11 @@ pub fn works_at_markets(api: &Api) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_wish_is_not_called_closed_before_its_boards_are_read() {
+        assert!(!BoardSync::default().has_lost(IntentId::from_bytes([1; 16]), Category::Energy));
+    }
 
     #[test]
     fn a_board_that_never_ends_is_read_slowly() {

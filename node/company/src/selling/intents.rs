@@ -339,3 +339,14 @@ pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>
 pub fn can_be_chosen(quote: &OwnView) -> bool {
     quote.ended.is_none() && !quote.markets.is_empty()
 }
+
+/// Whether this is a running quote that was not chosen, and whose wish is no longer open.
+pub async fn is_closed(api: &Api, quote: &OwnView) -> Result<bool, Failure> {
+    let Some(wish) = quote.wish.filter(|_| quote.ended.is_none() && quote.chosen_by.is_empty()) else {
+        return Ok(false);
+    };
+    if quote.person.is_some() {
+        return Ok(of_customer(api, &wish.long()).await?.is_none());
+    }
+    Ok(can_be_chosen(quote) && api.kept::<BoardSync>().has_lost(wish, quote.offer.category))
+}

@@ -119,7 +119,8 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
     only_companies(api)?;
     let view = api.output(Show(beginning.to_owned())).await?;
     let followers = if view.wish.is_none() { api.output(CountFollowers).await? } else { Followers::default() };
-    Ok(describe(api, view, &followers, &*roster::current(api).await?, reader))
+    let (closed, roster) = (intents::is_closed(api, &view).await?, roster::current(api).await?);
+    Ok(OwnOfferJson { closed, ..describe(api, view, &followers, &roster, reader) })
 }
 
 /// A page of all offers and quotes, newest first.
@@ -127,8 +128,12 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
     only_companies(api)?;
     let (listing, followers) = (api.output(List(page)).await?, api.output(CountFollowers).await?);
     let roster = roster::current(api).await?;
-    let items = listing.items.into_iter().map(|view| describe(api, view, &followers, &roster, reader));
-    Ok(Items { items: items.collect(), next: listing.next })
+    let mut items = Vec::new();
+    for view in listing.items {
+        let closed = intents::is_closed(api, &view).await?;
+        items.push(OwnOfferJson { closed, ..describe(api, view, &followers, &roster, reader) });
+    }
+    Ok(Items { items, next: listing.next })
 }
 
 /// What the company's screens begin with.
@@ -181,6 +186,7 @@ fn describe(api: &Api, view: OwnView, followers: &Followers, roster: &Roster, re
         until: Time(view.offer.until),
         issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
         intent: view.wish.map(|id| id.long()),
+        closed: false,
         peer: if is_owner { view.peer.clone() } else { view.person.map(|id| id.long()) },
         takes_terms: view.takes_terms,
         markets: view.markets.iter().map(place).collect(),

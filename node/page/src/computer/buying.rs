@@ -9,14 +9,16 @@ pub(crate) mod news;
 mod parts;
 mod publishing;
 pub(crate) mod sources;
+mod switching;
 mod tariff;
+mod usage;
 mod visits;
 
-use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish};
+use allod_api::{CancelChoice, CloseWish, ListWishes, SetFields, SetItemJson, ShowWish, YEARLY_KWH};
 use maud::html;
 
 use self::parts::{category_and_end, path, standing};
-use crate::framework::{PageContext, PageResult, Routes, Tab, bdi, parts::*};
+use crate::framework::{FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*};
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -27,6 +29,8 @@ pub fn routes() -> Routes {
         .post("/buy/sources/follow", sources::follow)
         .get("/buy/{id}", comparison::screen)
         .post("/buy/{id}/hours", tariff::keep_hours)
+        .post("/buy/{id}/usage", keep_usage)
+        .post("/buy/{id}/switch", switching::note)
         .get_post("/buy/{id}/tariff", tariff::form, tariff::keep)
         .post("/buy/{id}/remove", tariff::remove)
         .get_post("/buy/{id}/tell", publishing::form, publishing::step)
@@ -53,6 +57,16 @@ async fn all(context: PageContext) -> PageResult {
             (link_to("/buy/sources", "wishes-page-sources"))
         }
     })
+}
+
+/// Saves the yearly kWh, or shows the offers again with what was typed.
+async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+    let Some(kwh) = usage::read(sent.one("kwh")) else {
+        context.said = Some(failed("wishes-page-yearly-wrong"));
+        return comparison::show(context, id, Some(sent.one("kwh"))).await;
+    };
+    context.call(SetFields::new(vec![SetItemJson::new(YEARLY_KWH, kwh.to_string())])).await?;
+    Ok(context.done(path(&id), "page-saved"))
 }
 
 async fn cancel(context: PageContext, id: String) -> PageResult {

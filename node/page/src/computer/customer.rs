@@ -1,7 +1,7 @@
 //! A company's screen of one customer: who this is, what they lend, and what was asked and given.
 //!
 //! It shows no lent value, so opening it does not count as a use. Values are shown only after a form names a purpose.
-//! Nothing here reads another customer's rows. The screens on which the company acts are in the folder beside it.
+//! The screens on which the company acts are in the folder beside it.
 
 mod asking;
 mod domain;
@@ -29,7 +29,7 @@ use maud::{Markup, html};
 
 use crate::{
     asks::needs,
-    computer::places::for_a_company,
+    computer::{places::for_a_company, selling},
     domain::identity,
     framework::{
         Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, concerns,
@@ -169,6 +169,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             }
         }
         (requests(&dealings))
+        (selling::chosen_by_customer(&dealings.chosen))
         (lends(&context, &peer, &loans))
         (ended(name, &held, &dealings.waits_for))
         (asked(&context, &peer, &dealings.asks))

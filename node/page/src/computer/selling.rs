@@ -6,8 +6,8 @@ pub(crate) mod news;
 mod wishes;
 
 use allod_api::{
-    ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling, Text, Url,
-    WithdrawOffer,
+    ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling,
+    Text, Url, WithdrawOffer,
 };
 use allod_formats::offer::facts;
 use allod_messages::{
@@ -107,7 +107,9 @@ fn row(offer: &OwnOfferJson) -> Markup {
     html! {
         (titled_row(name_link(path(&offer.offer), &offer.name), html! {
                 (selling::state(lang, offer))
-                @if offer.ended.is_none() { ", " (locale().until(time(&offer.until))) }
+                @if offer.ended.is_none() && !offer.closed && !offer.is_won() {
+                    ", " (locale().until(time(&offer.until)))
+                }
             }))
         p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
         @match (&offer.peer, &offer.intent) {
@@ -117,6 +119,22 @@ fn row(offer: &OwnOfferJson) -> Markup {
         }
         @if !offer.chosen_by.is_empty() {
             p { (succeeded(msg!("offers-chosen-count", count = offer.chosen_by.len()))) }
+        }
+    }
+}
+
+/// The part of a customer's screen that names the offers which they chose.
+pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Markup {
+    html! {
+        @if !chosen.is_empty() {
+            section.part #chosen {
+                (subheading(msg!("offers-customer-chose", count = chosen.len())))
+                (ledger(chosen, |one| html! {
+                    (titled_row(name_link(path(&one.offer), &one.name), locale().day(&one.at)))
+                    p { (selling::price(lang(), &one.file)) }
+                }))
+                (paragraph("offers-chosen-next"))
+            }
         }
     }
 }

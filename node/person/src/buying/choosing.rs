@@ -13,7 +13,7 @@ use allod_app::{
 use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
-    exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
+    exchanges::wishes::{self, DealState, Origin, Plan, Route, Show, WishState, WishView},
     model::{
         id::some_of,
         market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
@@ -36,7 +36,7 @@ use super::{
     fetching::{Contact, FoundOffer, fetch_offers},
     market_sync,
     ranking::{Ranker, is_metered},
-    views,
+    switches, views,
 };
 use crate::excerpt;
 
@@ -162,29 +162,37 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     let mut watched = shunned(api, &view.origin).await?;
     let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
     let (planned, choice) = (wishes::Preview(choice()?), choice()?);
-    let Plan { lends, terms, takes_terms, route } = api.output(planned).await?;
+    let (lends, terms, takes_terms, route) = match view.origin {
+        // The company of a typed offer is told nothing, so there is nothing to plan.
+        Origin::Typed { is_current: false, .. } if can_choose(&wish) => (Vec::new(), None, None, Route::default()),
+        _ => {
+            let Plan { lends, terms, takes_terms, route } = api.output(planned).await?;
+            let terms = (!lends.is_empty()).then_some(terms);
+            (lends, terms, Some(takes_terms), route)
+        }
+    };
     let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
     let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
     let (mut offer, _) = Ranker::of(api, &wish).await?.judge(view, is_metered);
     if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
         return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
     }
-    offer.takes_terms = Some(takes_terms);
+    offer.takes_terms = takes_terms;
     watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
     let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
     let markets = to_texts(&route.theirs);
     let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
-        reveals: offer.requires.iter().filter(|one| is_delicate(&one.answer)).cloned().collect(),
+        reveals: offer.requires.iter().filter(|one| !offer.is_typed() && is_delicate(&one.answer)).cloned().collect(),
         offer,
         introduced_as: if markets.is_empty() { None } else { Some(api.output(command::Status {}).await?.name) },
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),
         delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
         values,
         until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
-        clauses: terms.clauses.iter().filter(|_| !lends.is_empty()).map(Into::into).collect(),
-        terms: Some(terms.name).filter(|_| !lends.is_empty()),
+        clauses: terms.iter().flat_map(|terms| &terms.clauses).map(Into::into).collect(),
+        terms: terms.map(|terms| terms.name),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
         markets,
         watched: watched.into_iter().map(|(_, usage)| usage).collect(),
@@ -214,6 +222,11 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     let seen = preview(api, id, request).await?;
     check_consent(&seen.json, request)?;
     let ChoicePreview { wish, found, claim, json, .. } = seen;
+    if json.offer.is_typed() {
+        switches::begin(api, &wish, Some(found.view.id)).await?;
+        market_sync::run_now(api, wish.id, Instant::now() + WAIT_MAX).await?;
+        return views::wish(api, wish).await?.choice.ok_or_else(|| internal("choice"));
+    }
     if found.signed.is_some() {
         let there = fetch_offers(api, &wish, Contact::Markets).await?.offers;
         if there.iter().all(|other| other.view.id != found.view.id) {
@@ -227,6 +240,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             domain::Found::NoAnswer => return Err(NodeRefusal::SellerSilent { domain: claim.domain }.into()),
         }
     }
+    switches::begin(api, &wish, None).await?;
     // Those calls took time, in which a value or the user's terms may have changed.
     let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
     let ChoicePreview { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;

@@ -3,17 +3,20 @@
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
-    Time, UsageJson, to_texts,
+    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, READING_DAYS_ENOUGH, RequirementJson, TariffJson,
+    TariffRateJson, Time, UsageJson, to_texts,
 };
 use allod_app::{
     books::books,
     computed,
+    index::with_index,
     server::{Api, Reply},
 };
 use allod_core::finance::{
-    Books, tariff,
-    tariff::{Cost, Verdict},
+    Books,
+    readings::Reading,
+    tariff,
+    tariff::{Cost, Unpriced, Verdict, Year},
 };
 use allod_formats::{json::scalar_to_json, offer, offer::Amount};
 use allod_messages::quotable;
@@ -28,12 +31,16 @@ use allod_protocol::{
     wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
 use itertools::Itertools;
+use jiff::ToSpan;
+use rust_decimal::Decimal;
 
 use super::{views, views::is_proven};
 
 /// The user's data by which offers are priced and ranked.
 pub struct Ranker {
     books: Arc<Books>,
+    /// The yearly kWh that the user typed and the year made of it, while there are too few readings.
+    typed: Option<(u32, Year)>,
     answers: Vec<(ComputedAnswer, Option<Scalar>)>,
     /// The domains and keys that this node has checked.
     proven: Vec<Standing>,
@@ -46,13 +53,17 @@ pub struct Ranking {
     pub items: Vec<ComparedJson>,
     pub currency: Option<String>,
     pub usage: Option<UsageJson>,
+    pub typed_kwh: Option<u64>,
 }
 
 impl Ranker {
     pub async fn of(api: &Api, wish: &WishView) -> Reply<Self> {
         let peers = api.output(command::Peers {}).await?;
+        let (books, kwh) = (books(api).await?, with_index(api, |index| computed::typed_kwh(index)).await?);
+        let kwh = kwh.filter(|_| books.year().days() < READING_DAYS_ENOUGH);
         Ok(Self {
-            books: books(api).await?,
+            books,
+            typed: kwh.map(|kwh| (kwh, even_year(api, kwh))),
             answers: computed::current(api).await?,
             proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
             highest: views::highest_price(wish),
@@ -65,7 +76,7 @@ impl Ranker {
         let current = offers.iter().find(|view| is_current(view));
         let currency = current.map(|view| &view.offer.price.currency);
         let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
-        let present = current.and_then(|view| self.books.cost(&view.offer.price).ok()).map(|cost| cost.total);
+        let present = current.and_then(|view| self.cost(&view.offer.price).ok()).map(|cost| cost.total);
         let is_metered = is_metered(offers);
         let judged = offers.iter().zip(twins(offers)).map(|(view, twin)| {
             let (mut json, total) = self.judge(view, is_metered);
@@ -79,8 +90,15 @@ impl Ranker {
             let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
             (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
         });
-        let usage = self.usage().filter(|_| is_metered);
-        Ranking { items: ranked.map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
+        let usage = self.usage().filter(|_| is_metered && self.typed.is_none());
+        let typed_kwh = self.typed.as_ref().filter(|_| is_metered).map(|(kwh, _)| u64::from(*kwh));
+        Ranking { items: ranked.map(|(json, _)| json).collect(), currency: currency.cloned(), usage, typed_kwh }
+    }
+
+    fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
+        let Some((_, year)) = &self.typed else { return self.books.cost(price) };
+        // One figure for the year says nothing about its months.
+        tariff::cost(price, year, &self.books.off_peak).map(|cost| Cost { months_cents: Vec::new(), ..cost })
     }
 
     fn usage(&self) -> Option<UsageJson> {
@@ -91,7 +109,7 @@ impl Ranker {
 
     /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers beside it.
     pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
-        let (offer, cost) = (&view.offer, self.books.cost(&view.offer.price));
+        let (offer, cost) = (&view.offer, self.cost(&view.offer.price));
         let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
         let total = cost.as_ref().map(|cost| cost.total.clone());
         let (via, peer, checked_by) = match &view.origin {
@@ -105,9 +123,9 @@ impl Ranker {
             }
         };
         let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
-        let reasons = cost
-            .iter()
-            .flat_map(|cost| [cost.scaled_from_days.map(|_| "few_days"), cost.is_spread.then_some("coarse_readings")]);
+        let spread = if self.typed.is_some() { "typed_usage" } else { "coarse_readings" };
+        let reasons =
+            cost.iter().flat_map(|cost| [cost.scaled_from_days.map(|_| "few_days"), cost.is_spread.then_some(spread)]);
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
         let is_typed = via == OfferSource::Typed;
         let current = is_current(view);
@@ -169,6 +187,15 @@ impl Ranker {
             because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
         }
     }
+}
+
+/// The 365 days before this month, each with the same share of a yearly figure.
+fn even_year(api: &Api, kwh: u32) -> Year {
+    let (as_of, kwh) = (computed::as_of(api), Decimal::from(kwh) / Decimal::from(365));
+    let midnight =
+        |back: i32| as_of.start_of(as_of.first.saturating_sub(back.days())).as_millis().cast_signed() / 1_000;
+    let days = (0..=365).rev().map(midnight).tuple_windows().map(|(start_s, end_s)| Reading { start_s, end_s, kwh });
+    Year::of(&days.collect_vec(), &api.system().zone())
 }
 
 /// Makes each text that the seller chose [`quotable`], once for the terminal, the page and programs.

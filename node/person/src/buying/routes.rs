@@ -3,8 +3,8 @@
 use allod_api::{
     AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer, CloseWish,
     CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked, ListFollowed, ListWishes,
-    OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, ShowWish, TypeOffer, UnblockDomain,
-    UnfollowOffers, WishJson, WishPreviewJson, told,
+    NoteSwitch, OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, ShowWish, TypeOffer,
+    UnblockDomain, UnfollowOffers, WishJson, WishPreviewJson, told,
 };
 use allod_app::{
     markets::ours::WAIT_MAX,
@@ -39,6 +39,7 @@ use super::{
     market_sync, publishing,
     publishing::send_wish,
     ranking::{Ranker, Ranking},
+    switches::{self, Switches},
     views,
 };
 use crate::{companies::lookup, excerpt};
@@ -52,6 +53,7 @@ pub fn routes() -> Routes {
             show_wish,
             close_wish,
             cancel_choice,
+            note_switch,
             preview_wish,
             publish_wish,
             send_wish,
@@ -126,6 +128,10 @@ async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<Wis
     views::wish(&api, api.output(wishes::Cancel(id)).await?).await
 }
 
+async fn note_switch(api: Api, request: NoteSwitch) -> Reply<WishJson> {
+    views::wish(&api, switches::note(&api, request).await?).await
+}
+
 async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
     Ok(publishing::preview(&api, request.id, &request.body).await?.json)
 }
@@ -147,9 +153,9 @@ async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) 
         offers.push(deal.offer);
     }
     let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
-    let Ranking { items, currency, usage } = ranking.map_err(|_| internal("comparison"))?;
+    let Ranking { items, currency, usage, typed_kwh } = ranking.map_err(|_| internal("comparison"))?;
     let wish = views::wish(&api, api.output(Show(wish.id.long())).await?).await?;
-    Ok(ComparisonJson { items, wish, currency, usage, markets: fetched.markets, blocked: fetched.blocked })
+    Ok(ComparisonJson { items, wish, currency, usage, typed_kwh, markets: fetched.markets, blocked: fetched.blocked })
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
@@ -169,6 +175,7 @@ async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
 
 async fn remove_typed_offer(api: Api, request: RemoveTypedOffer) -> Reply<OfferIdJson> {
     let (_, offer) = api.output(RemoveOffer(request.offer)).await?;
+    api.change_row(move |all: &mut Switches| all.forget_choice_of(offer)).await?;
     Ok(OfferIdJson { offer: offer.long() })
 }
 

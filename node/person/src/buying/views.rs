@@ -14,7 +14,7 @@ use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
         wishes,
-        wishes::{BoxState, DealState, DealView, Errands, Origin, WishView},
+        wishes::{BoxState, DealState, DealView, Errands, Origin, WishState, WishView},
     },
     model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
@@ -22,7 +22,10 @@ use allod_protocol::{
 };
 use serde::Serialize;
 
-use super::market_sync::{Schedule, Work, problem};
+use super::{
+    market_sync::{Schedule, Work, problem},
+    switches::Switches,
+};
 
 /// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
 fn runs(domain: &Standing, market: &MarketUrl) -> bool {
@@ -104,11 +107,21 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
             waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
             sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
             choice: wish.deal.as_ref().map(|deal| choice(deal, unposted)),
+            switch: None,
             terms: wish.terms,
             text: wish.text,
         }
     };
-    Ok(wishes.into_iter().map(one).collect())
+    let (switches, mut all) = (api.row::<Switches>().await?, Vec::new());
+    for wish in wishes {
+        let (typed, switch) = (switches.typed_choice(api, &wish).await?, switches.describe(api, &wish).await?);
+        let mut json = WishJson { switch, ..one(wish) };
+        if typed.is_some() {
+            (json.state, json.choice) = (WishState::Chosen.into(), typed);
+        }
+        all.push(json);
+    }
+    Ok(all)
 }
 
 /// Describes a choice that has yet to be posted at this many markets.

@@ -14,12 +14,13 @@ use allod_core::{
 use allod_messages::insights::{contract_json, figures::label, written};
 use itertools::Itertools;
 
-use crate::letters::cancellations::Cancellation;
+use crate::{buying::switches, letters::cancellations::Cancellation};
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
     let mut labels = labels(api, books).await?;
     let all = Cancellation::all(api, books).await?;
+    let replacing = switches::replacing(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {
         request: one.request.clone(),
         company: one.who.clone(),
@@ -36,6 +37,7 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
         record: last_record(books, contract).to_owned(),
         label: labels.remove(last_record(books, contract)).filter(|label| !label.is_empty()),
         cancelled: all.iter().find(|one| one.ends(contract)).map(described),
+        replaced_by: replacing.get(last_record(books, contract)).cloned(),
         ..contract_json(contract)
     };
     Ok((books.contracts.iter().map(marked).collect(), all.iter().map(described).collect()))

@@ -148,6 +148,11 @@ impl Cancellation {
         self.price.is_none_or(|price| price == amount) && self.ids.contains(&addressee("", payee))
     }
 
+    /// Whether it went to the company with these ids.
+    pub fn went_to(&self, ids: &[String]) -> bool {
+        self.ids.iter().any(|id| ids.contains(id))
+    }
+
     pub fn ends(&self, contract: &Contract) -> bool {
         let mut prices = std::iter::once(contract.price).chain(contract.rise.map(|(before, _)| before));
         prices.any(|price| self.is_of(&contract.name, price))

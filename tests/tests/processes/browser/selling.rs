@@ -30,7 +30,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#energy");
         browser.look("offer-category");
         browser.follow(BUTTON);
-        let (monthly, kwh) = (said("15.50", "15,50"), said("0.27", "0,27"));
+        let (monthly, kwh) = (said("15,50", "15.50"), said("0.27", "0,27"));
         for (id, text) in [("name", "<Night>"), ("areas", "fr"), ("price-monthly", "dear"), ("price-kwh", kwh)] {
             browser.fill(&format!("#{id}"), text);
         }
@@ -87,9 +87,11 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.go("/");
         browser.awaits("main", said("chose Our offer", "a choisi Notre offre"));
         browser.look("today-chosen");
-        browser.follow(".happened a[href^='/shop/offers/']");
+        browser.follow(".needs a[href^='/shop/offers/']");
         browser.look("offer-chosen-by");
         browser.follow(".happened a[href^='/customers/']");
+        browser.awaits("#chosen", said("Our offer", "Notre offre"));
+        browser.look("customer-chose");
 
         browser.go("/shop/offers");
         browser.look("offers");

@@ -31,7 +31,7 @@ pub fn card(
     let if_stated = |value: Markup| if offer.is_typed() { unstated() } else { value };
     let terms = match offer.takes_terms {
         Some(true) => say("wishes-offer-takes-terms"),
-        _ => bold("wishes-offer-against-terms"),
+        _ => bold("wishes-page-terms-refused"),
     };
     let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| is_other(name)));
     html! {
@@ -74,7 +74,6 @@ pub fn card(
 
 /// The first year's price, and how it compares.
 pub fn price(offer: &ComparedJson, is_lowest: bool) -> Markup {
-    let reason = |family: &str, word: &str| say(format!("{family}-{}", word.replace('_', "-")));
     html! {
         @if let Some(price) = &offer.price {
             p.first {
@@ -87,10 +86,9 @@ pub fn price(offer: &ComparedJson, is_lowest: bool) -> Markup {
             (bold_line("wishes-page-no-price"))
         }
         @match offer.unpriced_because.as_deref() {
-            Some("no_readings") => (paragraph("wishes-page-needs-readings")),
-            Some("no_off_peak") => (paragraph("wishes-page-needs-hours")),
-            Some(why) => p { (reason("wishes-unpriced", why)) },
-            None => {},
+            // The forms above the offers ask for these.
+            None | Some("no_readings" | "no_off_peak") => {},
+            Some(why) => p { (say(format!("wishes-unpriced-{}", why.replace('_', "-")))) },
         }
         @if !offer.eligible { (late_line("wishes-page-not-eligible")) }
         @if offer.current {
@@ -101,7 +99,6 @@ pub fn price(offer: &ComparedJson, is_lowest: bool) -> Markup {
         @if offer.omits_kwh { (late_line("wishes-offer-omits-kwh")) }
         @if offer.over_max { (paragraph("wishes-offer-over-max")) }
         @if offer.other_currency { (paragraph("wishes-offer-other-currency")) }
-        @for why in &offer.estimated_because { p.soft.small { (reason("wishes-estimated", why)) } }
     }
 }
 
@@ -207,7 +204,7 @@ pub fn origin(offer: &ComparedJson) -> Markup {
         Some(OfferSource::Peer) if offer.checked_by.is_some() => "wishes-offer-of-peer",
         Some(OfferSource::Peer) => "wishes-offer-unchecked",
         _ if offer.checked_by.is(CheckedBy::Me) => "wishes-offer-by-me",
-        _ => "wishes-offer-by-market",
+        _ => "wishes-page-by-market",
     };
     html! {
         @if offer.checked_by.is_some() { (bold_line(bdi(&offer.from))) }
@@ -227,6 +224,7 @@ fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Mark
             (succeeded("wishes-page-your-choice"))
         } @else if !wish.is_open() {
         } @else if offer.is_typed() {
+            @if offer.eligible && !offer.current { (second_button_to(choose, named("wishes-page-choose"))) }
             @if fits_the_form(offer) {
                 (link_to(home().word("tariff").with("offer", &offer.offer), named("wishes-page-change")))
             }

@@ -85,7 +85,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
                 @let peer = marked(bdi(one.peer.as_text()));
                 (bold_line(msg!("wishes-watched", market = &one.market, peer)))
             }
-            @if !offer.asks.is_empty() { p { (say_about("wishes-page-may-remember", from)) } }
+            @if !offer.asks.is_empty() && !offer.is_typed() { p { (say_about("wishes-page-may-remember", from)) } }
             (paragraph("wishes-page-choice-closes"))
         }
         form.part #choose method="post" action=(context.to(path(&id).word("choose"))) {
@@ -96,7 +96,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
                     (hidden_field("only", path))
                 }
             }
-            (paragraph("wishes-waits"))
+            @if !offer.is_typed() { (paragraph("wishes-waits")) }
             (paragraph("wishes-page-outside"))
             div.actions {
                 @if preview.missing.is_empty() { button { span { (say_about("wishes-page-choose-yes", from)) } } }
@@ -150,6 +150,9 @@ fn to_tick(place: usize, thing: &Thing) -> Markup {
 /// What the company learns beside what is lent.
 fn learned(preview: &ChoicePreviewJson) -> Markup {
     let (offer, from) = (&preview.offer, seller(&preview.offer));
+    if offer.is_typed() {
+        return paragraph(msg!("wishes-typed-untold", from));
+    }
     if !offer.asks.is_empty() && preview.introduced_as.is_none() && offer.requires.is_empty() {
         return Markup::default();
     }

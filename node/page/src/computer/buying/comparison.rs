@@ -2,8 +2,13 @@
 
 use std::collections::HashSet;
 
-use allod_api::{CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, TariffRateJson, Url, WishJson};
-use allod_messages::insights::figures::{day, measure, month};
+use allod_api::{
+    CheckedBy, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OptionalWord, TariffRateJson, Url, WishJson,
+};
+use allod_messages::{
+    buying,
+    insights::figures::{day, measure, month},
+};
 use itertools::Itertools;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
@@ -12,7 +17,7 @@ use super::{
     card::card,
     months,
     parts::{self, card_id, category_and_end, offers_here, path, problems, seller, standing},
-    sources, tariff, visits,
+    sources, switching, tariff, usage, visits,
 };
 use crate::framework::{PageContext, PageResult, Tab, bdi, company_path, parts::*};
 
@@ -20,6 +25,11 @@ use crate::framework::{PageContext, PageResult, Tab, bdi, company_path, parts::*
 const SHOWN: usize = 12;
 
 pub async fn screen(context: PageContext, id: String) -> PageResult {
+    show(context, id, None).await
+}
+
+/// Renders the screen. `wrong_kwh` is a yearly usage that was typed and could not be read.
+pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> PageResult {
     let mut comparison = offers_here(&context, &id).await?;
     // A market sees each visit, so it is not asked when the screen refreshes itself or turns a page.
     let asks_markets = !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty();
@@ -35,6 +45,8 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
     let uses_meter = items.iter().flat_map(|offer| &offer.tariff.rates).any(TariffRateJson::is_by_meter);
     let hours = if uses_meter { tariff::hours(&context).await? } else { String::new() };
     let companies = sources::for_a_wish(&context, wish).await?;
+    let (switch, estimates) = (switching::section(&context, &comparison).await?, buying::estimates(shown));
+    let is_unchecked = wish.is_open() && shown.iter().any(|offer| offer.checked_by.is(CheckedBy::Market));
     context.screen(Tab::Buy, &wish.text).show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -44,13 +56,15 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
             (next_steps(&context, wish))
             (problems(&wish.waits_for))
         }
-        @if lacks("no_readings") {
-            section.part {
-                (paragraph("wishes-page-readings-how"))
-                (action_to("/import", "page-data-import"))
+        (switch)
+        (usage::form(&context, &comparison, wrong_kwh))
+        @if uses_meter { (tariff::hours_form(&context, &id, &hours, lacks("no_off_peak") || hours.is_empty())) }
+        @if is_unchecked || !estimates.is_empty() {
+            div.tight.soft {
+                @for why in estimates { p { (why) } }
+                @if is_unchecked { (paragraph("wishes-page-unchecked")) }
             }
         }
-        @if uses_meter { (tariff::hours_form(&context, &id, &hours, lacks("no_off_peak") || hours.is_empty())) }
         @if !shown.is_empty() {
             ul.offers {
                 @for offer in shown { (card(&context, wish, shown, offer, lowest == Some(&offer.offer))) }
@@ -104,7 +118,6 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
     let home = || path(&wish.intent);
     html! {
         @if let Some(choice) = wish.chosen() {
-            (paragraph("wishes-page-outside"))
             @if let Some(peer) = choice.peer.as_ref().filter(|_| choice.grant.is_some()) {
                 (link_line(company_path(peer), say_about("wishes-page-see-lent", peer)))
             }

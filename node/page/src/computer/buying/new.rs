@@ -3,25 +3,21 @@
 
 use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson};
 use allod_core::country;
-use allod_formats::time_text::now;
 use allod_messages::{buying, terms::title};
-use allod_protocol::{
-    exchanges::wishes::WishState,
-    model::market::{Area, Category},
-};
+use allod_protocol::model::market::{Area, Category};
 use axum::response::Response;
 use maud::html;
 
-use super::parts::{Form, passed_on, path, typed_currency, typed_price, usual_currency};
+use super::parts::{Form, passed_on, path, typed_currency, usual_currency};
 use crate::{
-    computer::offer_form::Mistake,
+    computer::offer_form::{Mistake, typed_price},
     framework::{FormData, PageContext, PageResult, Tab, go, own_detail, own_details, parts::*},
 };
 
 pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     let wishes = context.items(ListWishes::new()).await?;
-    // Expired wishes are ignored, so that a new price rise gets a new one.
-    let lasts = |wish: &WishJson| wish.state != WishState::Closed && now() < wish.until.0;
+    // Wishes that have ended are ignored, so that another price rise gets a new one.
+    let lasts = |wish: &WishJson| wish.is_open() || wish.is_waiting();
     if let Some(wish) = wishes.iter().find(|wish| lasts(wish) && wish.category.as_str() == wanted.one("category")) {
         return Ok(context.tell(path(&wish.intent), "wishes-page-exists"));
     }

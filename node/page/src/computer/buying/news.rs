@@ -1,11 +1,14 @@
-//! News for Today: offers that the user has not looked at, and a choice that failed. No market is asked for it.
+//! News for Today: offers that the user has not looked at, and what follows a choice. No market is asked for it.
 
-use allod_api::{CompareOffers, ListWishes};
+use allod_api::{CompareOffers, ListWishes, SwitchStage, WishJson};
 use allod_client::ClientError;
+use allod_messages::buying;
 use itertools::Itertools;
+use maud::html;
 
 use super::{
-    parts::{card_id, path, seller, standing},
+    parts::{card_id, chosen_seller, path, seller, standing},
+    switching::how_it_ends,
     visits,
 };
 use crate::framework::{Item, Rank, Reader, parts::*};
@@ -15,8 +18,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let wishes = reader.items(ListWishes::new()).await?;
     for wish in wishes.iter().filter(|wish| wish.is_open()) {
         let (link, text) = (path(&wish.intent), &wish.text);
-        if wish.choice.as_ref().is_some_and(|choice| !choice.is_cancelled()) {
+        if let Some(choice) = wish.choice.as_ref().filter(|choice| !choice.is_cancelled()) {
             let item = Item::new(Rank::Waits, msg!("wishes-page-news-failed", text), link, standing(wish));
+            let item = item.cause(&choice.offer);
             news.push(item.notice("wishes-page-notice-failed", "wishes-page-notice-line"));
             continue;
         }
@@ -28,7 +32,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let sellers = unseen.iter().map(seller).sorted().dedup().collect_vec();
         let title = msg!("wishes-page-news", count = unseen.iter().map(card_id).unique().count(), text);
         let line = locale().about_all("wishes-page-news-from", &sellers);
-        let item = |rank| Item::new(rank, title, link, line).end(locale().until(wish.until.known()));
+        let item = |rank| {
+            Item::new(rank, title, &link, line)
+                .end(locale().until(wish.until.known()))
+                .deadline(locale().local_date(wish.until.0))
+                .cause(unseen.iter().map(card_id).sorted().join(" "))
+                .action(&link, "wishes-page-compare-offers")
+        };
         // The user waits for a quote. A standing offer is no reason to disturb them.
         news.push(if unseen.iter().any(|offer| offer.quote) {
             item(Rank::Waits).notice("wishes-page-notice", "wishes-page-notice-line")
@@ -36,5 +46,40 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             item(Rank::Dearer)
         });
     }
+    news.extend(wishes.iter().filter_map(|wish| next_step(reader, wish)));
     Ok(news)
+}
+
+/// What is left to do for a chosen offer. Its buttons move the switch on, so the wish's screen says the same.
+fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
+    let (choice, switch, link) = (wish.chosen()?, wish.switch.as_ref()?, path(&wish.intent));
+    let peer = chosen_seller(choice);
+    if wish.is_waiting() {
+        let title = say_about("wishes-page-waiting", peer);
+        return Some(Item::new(Rank::Ends, title, link, standing(wish)).cause(&choice.offer));
+    }
+    let old = switch.replaces.as_ref().filter(|old| old.cancellation.is_none());
+    let (title, line, next, button) = match switch.stage.known()? {
+        SwitchStage::Chosen => {
+            let line = html! {
+                (say_about(buying::next_step(choice), peer)) @if old.is_some() { " " (say("wishes-switch-wait")) }
+            };
+            (say_about("wishes-switch-confirm", peer), line, SwitchStage::Confirmed, "wishes-switch-is-confirmed")
+        }
+        SwitchStage::Confirmed => {
+            let old = old?;
+            let line = html! {
+                @if old.guessed { (say("wishes-switch-news-guessed")) " " } (say(how_it_ends(wish, choice, old)))
+            };
+            (say_about("wishes-switch-news-end", &old.company), line, SwitchStage::Done, "wishes-switch-is-done")
+        }
+        SwitchStage::Done | SwitchStage::Dropped => return None,
+    };
+    let finish = html! {
+        form method="post" action=(reader.to(path(&wish.intent).word("switch"))) {
+            button.plain name="stage" value=(next.as_str()) { (say(button)) }
+        }
+    };
+    let item = Item::new(Rank::Waits, title, &link, line).action(&link, "wishes-switch-see").actions(finish);
+    Some(item.cause(next.as_str()).lasting())
 }

@@ -1,11 +1,11 @@
 //! What the screens for buying share: their addresses, the names of sellers, and forms with their errors.
 
 use allod_api::{
-    ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Text, Url, WishJson,
+    ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Text, Url,
+    WishJson,
 };
 use allod_formats::text::registered_domain;
-use allod_messages::{buying, plain, typed};
-use allod_protocol::model::value::{Decimal, Type};
+use allod_messages::{buying, plain};
 use itertools::chain;
 use maud::{Markup, html};
 
@@ -91,6 +91,15 @@ pub fn seller(offer: &ComparedJson) -> &str {
     }
 }
 
+/// The name of the chosen company, by the same rule.
+pub fn chosen_seller(choice: &ChoiceJson) -> &str {
+    match &choice.peer {
+        Some(peer) => peer,
+        None if choice.state == ChoiceState::Noted => &choice.from,
+        None => registered_domain(&choice.from).unwrap_or(&choice.from),
+    }
+}
+
 /// Tells an offer from the others of its company.
 pub fn title(offer: &ComparedJson) -> String {
     let from = seller(offer);
@@ -99,18 +108,6 @@ pub fn title(offer: &ComparedJson) -> String {
     } else {
         plain(&format!("{from}, {}", offer.name))
     }
-}
-
-/// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals where two are the
-/// most, and `0,201` never as thousands.
-pub fn typed_price(text: &str, decimals_max: usize) -> Option<String> {
-    let text = text.trim_matches(|sign: char| sign.is_whitespace() || "€£$".contains(sign));
-    let fits = |digits: &String| {
-        Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_amount)
-            && digits.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
-    };
-    let grouped = || typed::written(Type::Decimal, text, lang());
-    Some(text.replace(',', ".")).filter(fits).or_else(|| grouped().filter(fits))
 }
 
 /// Reads the three letters of a form's currency in either case.
@@ -170,28 +167,4 @@ impl<'f> Form<'f> {
 /// Passes these values on to the next step.
 pub fn passed_on(typed: &FormData, names: &[&str]) -> Markup {
     html! { @for name in names { @for value in typed.all(name) { (hidden_field(name, value)) } } }
-}
-
-#[cfg(test)]
-mod tests {
-    use allod_messages::{Lang, locale::Locale};
-
-    use super::*;
-
-    #[test]
-    fn a_price_is_typed_with_a_comma_or_a_point_and_never_read_a_thousand_times_off() {
-        for (lang, text, decimals, expected) in [
-            (Lang::English, "12,50", 2, Some("12.50")),
-            (Lang::English, "€1,200", 2, Some("1200")),
-            (Lang::English, "0,201", 6, Some("0.201")),
-            (Lang::English, "0,201", 2, None),
-            (Lang::French, "1 200,5 €", 2, Some("1200.5")),
-            (Lang::French, "0.2016", 6, Some("0.2016")),
-            (Lang::French, "1.200", 2, None),
-            (Lang::French, "-3", 2, None),
-        ] {
-            let price = Locale::new(lang).sync_scope(|| typed_price(text, decimals));
-            assert_eq!(price.as_deref(), expected, "{text}");
-        }
-    }
 }

@@ -8,11 +8,11 @@ use itertools::Itertools;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
 
-use super::parts::{Form, offers_here, passed_on, path, typed_currency, typed_price, usual_currency};
+use super::parts::{Form, offers_here, passed_on, path, typed_currency, usual_currency};
 use crate::{
     computer::{
         offer_file::{OfferFile, Price, Rate},
-        offer_form::Mistake,
+        offer_form::{Mistake, typed_price},
     },
     framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, parts::*},
 };

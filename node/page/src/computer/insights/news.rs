@@ -139,6 +139,9 @@ pub fn end_it(contract: &ContractJson) -> Markup {
 
 /// Leads to the user's wish of that category, or else to a new one with what the payments suggest filled in.
 pub fn compare(contract: &ContractJson) -> Markup {
+    if let Some(wish) = &contract.replaced_by {
+        return link_to(Url::new("/buy").part(wish), "wishes-switch-see-choice");
+    }
     let category = Some(contract.category.as_str()).filter(|word| *word != OTHER);
     let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
     let wish = Url::new("/buy/new").with("from", &contract.group).with_some("category", category);
@@ -164,7 +167,8 @@ pub fn renewal(contract: &ContractJson) -> Item {
 
 /// Returns the contracts whose price rose in the last `days`, the latest first.
 pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64) -> Vec<Item> {
-    let risen = contracts.iter().filter(|contract| rose_within(&locale(), contract, days));
+    let risen =
+        contracts.iter().filter(|contract| contract.replaced_by.is_none() && rose_within(&locale(), contract, days));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &contract.group);

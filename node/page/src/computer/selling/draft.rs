@@ -4,7 +4,7 @@
 
 use allod_api::{Text, to_texts};
 use allod_formats::offer::facts;
-use allod_messages::{Lang, answers, buying, selling, typed};
+use allod_messages::{answers, buying, selling};
 use allod_protocol::model::{
     market::{Category, ComputedAnswer},
     value::Type,
@@ -13,7 +13,10 @@ use itertools::chain;
 use serde_json::Value;
 
 use crate::{
-    computer::offer_file::{Criterion, OfferFile, Price, Rate},
+    computer::{
+        offer_file::{Criterion, OfferFile, Price, Rate},
+        offer_form::typed_price,
+    },
     framework::{FormData, ask_form, parts::*, time},
 };
 
@@ -54,17 +57,18 @@ impl Rest {
 /// The file that a form describes, or `None` if its off-peak hours can't be read. The route checks the rest.
 pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile> {
     let text = |name| sent.some(name).map(str::to_owned);
-    let figure = |name: &str| sent.some(name).map(|text| number(text, lang()));
-    let mut energy = Price { kwh: figure("price-kwh"), ..Price::default() };
+    let figure = |name: &str| sent.some(name).map(amount);
+    let per_kwh = |name: &str| sent.some(name).map(rate);
+    let mut energy = Price { kwh: per_kwh("price-kwh"), ..Price::default() };
     if let Some(kept) = rest.energy {
         energy = kept;
     } else if sent.has("price-rates") || sent.has("hours") {
-        energy.rates = Rate::off_peak(sent.some("hours"), figure("price-rates"))?;
+        energy.rates = Rate::off_peak(sent.some("hours"), per_kwh("price-rates"))?;
         energy.zone = Some(sent.one("price-zone").into());
     }
     let fact = |fact: &facts::Fact| {
         let text = sent.some(&format!("facts-{}", fact.name))?;
-        let written = number(text, lang());
+        let written = amount(text);
         let value = match fact.of {
             Type::Boolean => Value::Bool(text.parse().unwrap_or(false)),
             Type::Integer => written.parse::<u64>().map_or(written.into(), Value::from),
@@ -103,10 +107,14 @@ fn adult() -> Criterion {
     Criterion { answer: ComputedAnswer::Over18.as_str().into(), min: None, max: None, is: Some(true.into()) }
 }
 
-/// A typed number as the file writes it. In either language `0,270` is less than one.
-fn number(text: &str, lang: Lang) -> String {
-    let small = text.strip_prefix("0,").map(|decimals| format!("0.{decimals}"));
-    small.or_else(|| typed::written(Type::Decimal, text, lang)).unwrap_or_else(|| text.to_owned())
+/// A typed amount as the file writes it. It has more than two decimals only if it can't be read otherwise.
+fn amount(text: &str) -> String {
+    typed_price(text, 2).unwrap_or_else(|| rate(text))
+}
+
+/// A typed price per kWh as the file writes it. What can't be read is left for the route to refuse.
+fn rate(text: &str) -> String {
+    typed_price(text, 6).unwrap_or_else(|| text.to_owned())
 }
 
 /// The form as it is filled in for this file, and what it leaves out.
@@ -170,7 +178,7 @@ mod tests {
         offer::{Defaults, from_value, write},
         time_text::now,
     };
-    use allod_messages::locale::Locale;
+    use allod_messages::{Lang, locale::Locale};
     use serde_json::json;
 
     use super::*;
@@ -202,6 +210,14 @@ mod tests {
 
     #[test]
     fn a_price_below_one_is_never_read_as_thousands() {
-        assert_eq!([number("0,270", Lang::English), number("1,270", Lang::English)], ["0.270", "1270"]);
+        let read = Locale::new(Lang::English).sync_scope(|| [amount("0,270"), amount("1,270"), rate("1,270")]);
+        assert_eq!(read, ["0.270", "1270", "1.270"]);
+    }
+
+    #[test]
+    fn a_price_has_a_comma_or_a_point_in_either_language() {
+        for locale in Lang::ALL.map(Locale::new) {
+            assert_eq!(locale.sync_scope(|| ["15,50", "15.50", "15,50 €"].map(amount)), ["15.50"; 3]);
+        }
     }
 }

@@ -1,28 +1,28 @@
 //! What a company's Today and its notifications say of wishes and choices.
 
-use std::{cmp::Reverse, time::Duration};
+use std::time::Duration;
 
-use allod_api::{ListOwnOffers, SellingJson, ShowSelling};
+use allod_api::{ListOwnOffers, OwnChoiceJson, OwnOfferJson, SellingJson, ShowSelling};
 use allod_client::ClientError;
 use allod_formats::time_text::now;
-use allod_messages::customers::when;
 use maud::{Markup, Render, html};
 
 use super::{WISHES, path};
 use crate::{
     computer::customers::link,
-    framework::{Item, Rank, Reader, parts::*},
+    framework::{Item, Rank, Reader, customer_path, parts::*},
 };
 
-/// A choice stays on Today for this long.
-const RECENT: Duration = Duration::from_secs(7 * 86_400);
-const CHOICES_SHOWN: usize = 5;
+/// A choice stays on Today for this long, unless it is marked as done.
+const RECENT: Duration = Duration::from_secs(30 * 86_400);
+/// More choices of one offer than this share one item.
+const CHOICES_APART: usize = 5;
 /// Choices are looked for among the standing offers, and so many of the newest others.
 const OFFERS_READ: usize = 200;
 
 /// The news for the notifications.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    Ok(Vec::from_iter(waiting(&reader.call(ShowSelling::new()).await?)))
+    Ok(today(reader).await?.0)
 }
 
 fn waiting(selling: &SellingJson) -> Option<Item> {
@@ -31,27 +31,35 @@ fn waiting(selling: &SellingJson) -> Option<Item> {
     (selling.unanswered > 0).then(|| item.notice(title, line))
 }
 
-/// What waits for the company, and a section with what does not: choices, and the wishes of strangers.
-pub async fn today(reader: &Reader) -> Result<(Option<Item>, Option<Markup>), ClientError> {
+/// An item for each recent choice of an offer, or one for all if they are many.
+fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
+    let recent = Vec::from_iter(offer.choices.iter().filter(|choice| now().since(choice.at.0) < RECENT));
+    let item = |count: usize, newest: &OwnChoiceJson, line: Markup| {
+        Item::new(Rank::Waits, msg!("offers-today-chosen", count, offer = &offer.name), path(&offer.offer), line)
+            .end(locale().day(&newest.at).render())
+            .cause(&newest.who.person)
+            .caveat("offers-chosen-next")
+            .notice("offers-notice-chosen", "offers-notice-chosen-how")
+    };
+    if recent.len() > CHOICES_APART {
+        return vec![item(recent.len(), recent[0], some_of(recent.iter().map(|choice| link(&choice.who))))];
+    }
+    let one = |choice: &OwnChoiceJson| {
+        item(1, choice, link(&choice.who)).action(customer_path(&choice.who.person), "offers-today-customer")
+    };
+    recent.into_iter().map(one).collect()
+}
+
+/// What waits for the company, and a section with what does not: the wishes of strangers.
+pub async fn today(reader: &Reader) -> Result<(Vec<Item>, Option<Markup>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader.items(ListOwnOffers::new().limit(OFFERS_READ)).await?;
     let offers = selling.standing.iter().chain(newest.iter().filter(|offer| offer.followers.is_none()));
-    let mut choices = Vec::from_iter(offers.flat_map(|offer| offer.choices.iter().map(move |choice| (offer, choice))));
-    choices.retain(|(_, choice)| now().since(choice.at.0) < RECENT);
-    choices.sort_by_key(|(_, choice)| Reverse(choice.at));
     let section = html! {
         section.part {
             (subheading("offers-place"))
-            @if selling.on_boards > 0 {
-                (link_line(format!("{WISHES}?from=markets"), msg!("offers-today-markets", count = selling.on_boards)))
-            }
-            ul.happened {
-                @for (offer, choice) in choices.iter().take(CHOICES_SHOWN) {
-                    @let (who, offer) = (link(&choice.who), name_link(path(&offer.offer), &offer.name));
-                    li { (when(&locale(), choice.at)) p { (msg!("offers-today-chosen", who, offer)) } }
-                }
-            }
+            (link_line(format!("{WISHES}?from=markets"), msg!("offers-today-markets", count = selling.on_boards)))
         }
     };
-    Ok((waiting(&selling), (selling.on_boards > 0 || !choices.is_empty()).then_some(section)))
+    Ok((offers.flat_map(chosen).chain(waiting(&selling)).collect(), (selling.on_boards > 0).then_some(section)))
 }
