@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock, Weak};
 
 use allod_api::ShowOpenApi;
 use allod_app::{
-    books, domain, files, markets,
+    books, domain, files, markets, pairing,
     server::{Api, Reply, Routes, document, shown},
 };
 use allod_company::{
@@ -64,6 +64,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(domain::check::keep_checking(api.clone()));
+    tokio::spawn(pairing::retrying::keep_trying(api.clone()));
     tokio::spawn(daily_backups::schedule::keep_saving(api.clone()));
     tokio::spawn(collect::watcher::watch(api.clone()));
     tokio::spawn(files::keep_tidy(api.clone()));
@@ -264,6 +265,9 @@ mod contract {
             "get /v1/invitations",
             "delete /v1/invitations",
             "post /v1/accept",
+            "post /v1/retries",
+            "get /v1/retries",
+            "delete /v1/retries/{id}",
             "post /v1/codes",
             "get /v1/codes",
             "delete /v1/codes/{id}",

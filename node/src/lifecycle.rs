@@ -171,6 +171,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     allod_person::mailboxes::wake(&api);
     allod_daemon::daily_backups::schedule::wake(&api);
     allod_app::files::wake(&api);
+    allod_app::pairing::retrying::wake(&api);
     tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::sweep(api.clone()));
     tokio::spawn(allod_app::books::prepare(api));

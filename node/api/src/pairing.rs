@@ -9,7 +9,7 @@ use allod_protocol::{
     step::command::{Emoji, InvitationView, PairingView},
 };
 
-use crate::{ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts, word::PairingStageSchema};
+use crate::{DoneJson, ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts, word::PairingStageSchema};
 
 /// The id of the refusal that asks for consent to a code's markets.
 pub const MARKETS_NOT_AGREED: &str = "node-markets-not-agreed";
@@ -67,9 +67,49 @@ operations! {
     /// Says whether the words are the same on both screens.
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
+
+    /// On a person's node: tries a counter code for three days, and connects without a further question as soon as
+    /// its company responds. At most 8 codes are tried at once.
+    POST "/v1/retries" RetryCode(
+        /// A counter code. An invitation is refused, since its words must be compared.
+        text: String,
+    ) {
+        /// The markets that may be contacted for it, as for `POST /v1/accept`.
+        markets: Vec<String>,
+    } -> DoneJson;
+
+    /// The codes that are tried, and those that ended in the last week.
+    GET "/v1/retries" ListRetries -> Items<RetryJson>;
+
+    /// Stops trying a code. One that has led to a connection is not found.
+    DELETE "/v1/retries/{id}" StopRetry[id] -> DoneJson;
+}
+
+states! {
+    /// What has become of a counter code that is tried again.
+    pub enum RetryState {
+        Trying = "trying",
+        Reached = "reached",
+        Unanswered = "unanswered",
+        Withdrawn = "withdrawn",
+        Failed = "failed",
+        Restored = "restored",
+    }
 }
 
 json_structs! {
+    /// A counter code whose company did not respond when it was scanned.
+    pub struct RetryJson {
+        id: String,
+        /// `trying`, `reached`, `unanswered`, `withdrawn`, `failed`, or `restored`: a restore has stopped it.
+        state: Word<RetryState> as String,
+        scanned: Time,
+        /// No try begins after this.
+        until: Time,
+        /// With `reached`: the company.
+        peer?: Option<String>,
+    }
+
     /// An invitation to show.
     #[derive(Clone)]
     pub struct InvitedJson {

@@ -50,6 +50,7 @@ pub fn routes() -> Routes {
         index::routes(),
         log::routes(),
         markets::routes::routes(),
+        pairing::retrying::routes(),
         pairing::routes::routes(),
         peers::routes(),
         records::routes::routes(),

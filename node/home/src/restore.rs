@@ -27,6 +27,7 @@ use allod_protocol::{
     },
     step::{
         store::{Batch, Store, StoreFault, View},
+        table,
         tx::Tx,
     },
 };
@@ -117,6 +118,11 @@ fn fill(
     // With all rows stored and checked, a new log begins with each peer and the grants are suspended.
     let (kind, now) = (about.kind.into_kind(), Clock::start().now());
     step_by_step(&mut *store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?;
+    // Without this row, `allod_app::pairing` stops trying the counter codes that the backup lists.
+    let mut tx = Tx::new(&*store, vault, rng, now);
+    tx.delete(&table::Key::meta("retries/not-restored"));
+    let (writes, _) = tx.finish();
+    store.commit(&writes)?;
     Ok(review::waiting(&Tx::new(&*store, vault, rng, now))?)
 }
 

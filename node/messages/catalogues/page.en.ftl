@@ -573,10 +573,11 @@ page-ask-title-plain = { $peer } asks for details
 page-ask-reason = Reason: “{ $reason }”
 page-ask-purpose = It wants this { $purpose }.
 page-ask-words = You compared the six words with it on { $day }.
-page-ask-by-code = You connected on { $day } by using a counter code or choosing an offer, without comparing the six words.
+page-ask-by-code = You connected on { $day } without comparing the six words.
 page-ask-over = You no longer need to respond to this request
 page-ask-exactly = This is exactly what { $peer } would get
 page-ask-untick = Untick anything you don’t want to lend. Only what’s <mark>marked</mark> will be sent.
+page-ask-marked = Only what’s <mark>marked</mark> will be sent
 page-ask-delicate = This is sensitive. It will only be sent if you tick it yourself.
 page-ask-needed = required
 page-ask-choice = optional
@@ -585,36 +586,29 @@ page-ask-stays = <b>Stays with you</b> unless you tick it.
 page-ask-benefit = In return, { $peer } offers: “{ $benefit }”.
 page-ask-missing = Add { $things } if you like
 page-ask-until = Until when?
-page-ask-until-asked = This is the date { $peer } asked for.
+page-ask-ends = Loan ends
+page-ask-ends-taken = When I take it back
 page-ask-until-taken = Until I take it back
-page-ask-until-shorter = In 3 months. It can ask you again.
 page-ask-until-other = Another date
 page-ask-until-which = Choose a date
 page-ask-no-day = Choose an end date for the loan.
 page-ask-follow = Keep it up to date
-page-ask-follow-how = When you change any of this here, { $peer } gets the new version.
+page-ask-follow-how = { $peer } gets any changes.
 page-ask-once = It gets this once, as it is now.
 page-ask-reference = It doesn’t keep a copy. It asks this computer each time it wants to look.
 page-ask-cannot-undo = What you can’t undo
-page-ask-may-remember = You can take it back at any time. After that, { $peer } won’t get anything new. It may remember what it has already read.
+page-ask-may-remember = You can take it back at any time, but { $peer } may remember what it has already read.
 page-ask-lend = Lend what’s marked
 page-ask-no = Say no
 page-ask-later = Decide later
-page-ask-back = What it’s asking for
 page-ask-nothing-ticked = You didn’t tick anything, so nothing was lent. Tick what you want to lend, or say no.
-page-lent-title = Lent to { $peer } { $until }
-page-lent-has = { $count ->
-        [one] It now has this detail.
-       *[other] It now has these { $count } details.
-    }
+page-lent-done = You’ve lent { $things } to { $peer } { $until }.
 page-lent-waits = It will get this as soon as it can be reached.
-page-lent-stayed = Not lent: { $things }.
-page-lent-see = Each time it uses something, you’ll see it in <a href="/">Today</a>.
 page-lent-take-back = Take something back
-page-no-title = Say no to { $peer }?
 page-no-learns = Nothing will be lent. { $peer } will be told that you said no.
 page-no-why = Do you want to say why?
 page-no-why-how = This is optional. Anything you write here will be sent to { $peer }.
+page-no-do = Decline this request
 page-no-done = You said no. Nothing was lent.
 
 page-connect-title = Connect a company

@@ -569,10 +569,11 @@ page-ask-title-plain = { $peer } vous demande des informations
 page-ask-reason = Motif : « { $reason } »
 page-ask-purpose = Elle demande cela { $purpose }.
 page-ask-words = Vous avez comparé les six mots avec elle le { $day }.
-page-ask-by-code = La liaison s’est faite par un code de comptoir ou une offre choisie le { $day }, sans comparer les six mots.
+page-ask-by-code = Liaison établie le { $day }, sans comparer les six mots.
 page-ask-over = Cette demande n’attend plus de réponse
 page-ask-exactly = Voici exactement ce que recevrait { $peer }
 page-ask-untick = Décochez ce que vous ne voulez pas prêter. Seul ce qui est <mark>surligné</mark> sera envoyé.
+page-ask-marked = Seul ce qui est <mark>surligné</mark> sera envoyé
 page-ask-delicate = C’est une information sensible. Elle ne part que si vous la cochez vous-même.
 page-ask-needed = nécessaire
 page-ask-choice = facultatif
@@ -581,36 +582,29 @@ page-ask-stays = <b>Reste chez vous</b> si vous ne le cochez pas.
 page-ask-benefit = En échange, { $peer } propose : « { $benefit } ».
 page-ask-missing = Ajouter { $things }, si vous voulez
 page-ask-until = Jusqu’à quand ?
-page-ask-until-asked = { $peer } demande cette date.
+page-ask-ends = Fin du prêt
+page-ask-ends-taken = Quand je le reprends
 page-ask-until-taken = Jusqu’à ce que je le reprenne
-page-ask-until-shorter = Dans 3 mois. Elle pourra vous redemander.
 page-ask-until-other = Une autre date
 page-ask-until-which = Choisissez une date
 page-ask-no-day = Choisissez la date de fin du prêt.
 page-ask-follow = Tenir à jour
-page-ask-follow-how = Quand vous changez cela ici, { $peer } reçoit la nouvelle version.
+page-ask-follow-how = { $peer } reçoit vos modifications.
 page-ask-once = Elle le reçoit une fois, tel que c’est maintenant.
 page-ask-reference = Elle n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
 page-ask-cannot-undo = Ce qui est irréversible
-page-ask-may-remember = Vous pouvez tout reprendre à tout moment. Dès lors, { $peer } ne reçoit plus rien de nouveau. Elle peut se souvenir de ce qu’elle a déjà lu.
+page-ask-may-remember = Vous pouvez tout reprendre à tout moment, mais { $peer } peut se souvenir de ce qui a été lu.
 page-ask-lend = Prêter ce qui est surligné
 page-ask-no = Dire non
 page-ask-later = Décider plus tard
-page-ask-back = La demande
 page-ask-nothing-ticked = Rien n’était coché : rien n’est prêté. Cochez ce que vous voulez prêter, ou dites non.
-page-lent-title = Prêté à { $peer } { $until }
-page-lent-has = { $count ->
-        [one] Elle l’a maintenant.
-       *[other] Elle a maintenant les { $count } informations.
-    }
+page-lent-done = Vous avez prêté { $things } à { $peer } { $until }.
 page-lent-waits = Elle le reçoit dès qu’on peut la joindre.
-page-lent-stayed = Resté chez vous : { $things }.
-page-lent-see = Chaque utilisation apparaît dans <a href="/">Aujourd’hui</a>.
 page-lent-take-back = Reprendre quelque chose
-page-no-title = Dire non à { $peer } ?
 page-no-learns = Tout reste chez vous. { $peer } apprend que vous avez dit non.
 page-no-why = Voulez-vous dire pourquoi ?
 page-no-why-how = C’est facultatif. Ce que vous écrivez ici sera envoyé à { $peer }.
+page-no-do = Refuser cette demande
 page-no-done = Vous avez dit non. Tout reste chez vous.
 
 page-connect-title = Relier une entreprise

@@ -214,16 +214,10 @@ page-taken-until-person = This usually takes a few minutes. If they don’t resp
 page-ask-purpose-person = They want this { $purpose }.
 page-ask-words-person = You compared the six words with them on { $day }.
 page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says they need this.
-page-ask-until-shorter-person = In 3 months. They can ask you again.
 page-ask-once-person = They get this once, as it is now.
 page-ask-reference-person = They don’t keep a copy. Each time they look, it’s fetched from this computer.
-page-ask-may-remember-person = You can take it back at any time. After that, { $peer } won’t get anything new. They may remember what they’ve already read.
+page-ask-may-remember-person = You can take it back at any time, but { $peer } may remember what they’ve already read.
 page-lent-waits-person = They’ll get this as soon as they can be reached.
-page-lent-see-person = Each time they use something, you’ll see it in <a href="/">Today</a>.
-page-lent-has-person = They have { $count ->
-    [one] it
-   *[other] these { $count } details
- } now.
 page-end-takes-person = You’ll take back what { $peer } has. They must delete their copies of what you lent.
 
 ## A company's feed and systems

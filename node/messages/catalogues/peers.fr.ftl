@@ -214,16 +214,10 @@ page-taken-until-person = D’habitude en quelques minutes. Sans réponse, sa co
 page-ask-purpose-person = Cette personne demande cela { $purpose }.
 page-ask-words-person = Vous avez comparé les six mots ensemble le { $day }.
 page-ask-stays-needed-person = <b>Reste chez vous.</b> { $peer } dit en avoir besoin.
-page-ask-until-shorter-person = Dans 3 mois. Cette personne pourra vous redemander.
 page-ask-once-person = Cette personne le reçoit une fois, tel que c’est maintenant.
 page-ask-reference-person = Cette personne n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
-page-ask-may-remember-person = Vous pouvez tout reprendre à tout moment. Dès lors, { $peer } ne reçoit plus rien de nouveau, mais peut se souvenir de ce qui a déjà été lu.
+page-ask-may-remember-person = Vous pouvez tout reprendre à tout moment, mais { $peer } peut se souvenir de ce qui a été lu.
 page-lent-waits-person = Cette personne le reçoit dès qu’on peut la joindre.
-page-lent-see-person = Vous voyez chaque utilisation dans <a href="/">Aujourd’hui</a>.
-page-lent-has-person = Cette personne a maintenant { $count ->
-    [one] cette information
-   *[other] ces { $count } informations
- }.
 page-end-takes-person = Vous reprenez ce qui est prêté à { $peer }. Cette personne doit supprimer ses copies de ce que vous avez prêté.
 
 ## A company's feed and systems

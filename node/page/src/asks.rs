@@ -11,9 +11,8 @@ use maud::{Markup, Render, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Tab, TextArea,
-        back_to_company, bdi, go, lent_row, mention_own, news, own_details, parts::*, take_back_path, tally, texts,
-        time,
+        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Select, Tab, TextArea,
+        back_to_company, bdi, company_path, marked, mention_own, news, own_details, parts::*, tally, time,
     },
     terms,
 };
@@ -27,12 +26,7 @@ pub const ITEMS_MAX: usize = 20;
 const SHORTER_DAYS: i64 = 90;
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .get("/asks", all)
-        .get_post("/asks/{id}", one, lend)
-        .get_post("/asks/{id}/no", ask_why, say_no)
-        .post("/asks/{id}/why", decline)
-        .get("/asks/{id}/lent", lent)
+    Routes::new().get("/asks", all).get_post("/asks/{id}", one, lend).post("/asks/{id}/why", decline)
 }
 
 /// Returns the things asked for, with their values and whether they are required. Required and optional fields are
@@ -74,6 +68,11 @@ async fn all(context: PageContext) -> PageResult {
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
+    question(context, id, None).await
+}
+
+/// Shows an ask. If its form comes back with a mistake, it is filled in as it was `sent`.
+async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     let (ask, peer) = (&detail.ask, &detail.ask.peer);
     let view = context.peer(peer).await?;
@@ -95,14 +94,14 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let (uncomputed, missing): (Vec<_>, Vec<_>) = missing.into_iter().partition(|selector| is_answer(selector));
     let mine = own_details(&context).await?;
     let how_connected = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
-    context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).show(html! {
-        (back("/", "page-place-today"))
-        div.top {
+    context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
+        (back("/", "page-ask-later"))
+        div.top.request {
             h1 { (asks_title(ask)) }
             p.lead {
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 @let reason = ask.reason.as_text();
-                @if !reason.is_empty() { br; (msg!("page-ask-reason", reason)) }
+                @if !reason.is_empty() { " " (msg!("page-ask-reason", reason)) }
             }
             p.soft { (identity(&view)) " " (msg!(how_connected, day = locale().day(&view.since))) }
         }
@@ -111,33 +110,43 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (context.section(Section::Uncomputed(&uncomputed)).await?)
         (context.form(format!("/asks/{id}"), html! {
             fieldset.part {
-                legend { (say_about("page-ask-exactly", peer)) }
-                (paragraph("page-ask-untick"))
+                (legend("page-ask-marked"))
                 div.asked {
                     @for (place, (thing, needed)) in things.iter().enumerate() {
-                        (item(ask, place, thing, *needed))
+                        (item(ask, place, thing, *needed, sent))
                     }
                 }
                 @if detail.values.iter().any(|value| is_answer(&value.path)) {
                     (aside("answers-leaving"))
                 }
             }
-            (until(ask))
+            (until(ask, sent))
             @if let Some(under) = &detail.under { (terms::going_with(under, peer)) }
-            (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer)))
+            p.note { (say_about("page-ask-may-remember", peer)) }
             div.actions {
                 button.counts { (say("page-ask-lend")) }
-                button.second formnovalidate formaction=(context.to(format!("/asks/{id}/no"))) {
-                    (say("page-ask-no"))
-                }
-                (link_to("/", "page-ask-later"))
+                (refusal(&context, &id, peer))
             }
         }))
     })
 }
 
-/// Renders a thing's checkbox. It is ticked only if the thing is required, has a value and is not sensitive.
-fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool) -> Markup {
+/// Renders the button that says no. It unfolds a place for her reason.
+fn refusal(context: &PageContext, id: &str, peer: &str) -> Markup {
+    html! {
+        details #no {
+            summary.button.second { (say("page-ask-no")) }
+            div.opened {
+                p { (say_about("page-no-learns", peer)) }
+                (TextArea::new("why", hinted("page-no-why", msg!("page-no-why-how", peer)), "").max_length(1000))
+                button formnovalidate formaction=(context.to(format!("/asks/{id}/why"))) { (say("page-no-do")) }
+            }
+        }
+    }
+}
+
+/// Renders a thing's checkbox. It starts ticked only if the thing is required, has a value and is not sensitive.
+fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool, sent: Option<&FormData>) -> Markup {
     let peer = &ask.peer;
     let name = html! {
         (bdi(&thing.label)) " "
@@ -149,8 +158,10 @@ fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool) -> Markup {
         @let benefit = ask.benefit.as_text();
         @if !needed && !benefit.is_empty() { " " (msg!("page-ask-benefit", peer, benefit)) }
     };
-    Choice::checkbox("lend", &format!("thing{place}"), &thing.selectors.join(" "))
-        .checked(needed && !thing.value.is_empty() && !thing.is_delicate())
+    let selectors = thing.selectors.join(" ");
+    let starts_ticked = needed && !thing.value.is_empty() && !thing.is_delicate();
+    Choice::checkbox("lend", &format!("thing{place}"), &selectors)
+        .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
         .thing(name, marked_value(&thing.value), unticked)
 }
 
@@ -185,35 +196,23 @@ fn missing_fields(
     }
 }
 
-fn until(ask: &AskJson) -> Markup {
+fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
     let (peer, asked) = (&ask.peer, time(&ask.until));
     let shorter = locale().day_ahead(SHORTER_DAYS).to_string();
     let shorter_at = locale().end_of_day(&shorter).and_then(|end| time(&end));
+    let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
+    let typed = |name| sent.map_or("", |sent| sent.one(name));
+    let ends = Select::new("until", "page-ask-ends")
+        .option("", asked.map_or_else(|| say("page-ask-ends-taken"), |asked| locale().date(asked).render()))
+        .options(shorter_at.map(|at| (&shorter, locale().date(at).render())))
+        .option("day", "page-ask-until-other")
+        .selected(typed("until"));
     html! {
-        fieldset.part {
-            (legend("page-ask-until"))
-            div.choices {
-                @let usual = Choice::radio("until", "u1", "").checked(true);
-                @if let Some(asked) = asked {
-                    (usual.titled(locale().date(asked).render(), say_about("page-ask-until-asked", peer)))
-                } @else {
-                    (usual.label(bold("page-ask-until-taken")))
-                }
-                @if let Some(at) = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked)) {
-                    (Choice::radio("until", "u2", &shorter)
-                        .titled(locale().date(at).render(), "page-ask-until-shorter"))
-                }
-                div.choice {
-                    input type="radio" name="until" id="u3" value="day";
-                    div.field {
-                        label for="u3" { (bold("page-ask-until-other")) }
-                        input type="date" name="day" min=(locale().day_ahead(0))
-                            aria-label=(say_text("page-ask-until-which"));
-                    }
-                }
-            }
+        div.duration {
+            (ends)
+            (Field::date("day", "page-ask-until-which", typed("day")))
             @if ask.mode == Mode::Follow {
-                (follow_choice(peer, true))
+                (follow_choice(peer, sent.is_none_or(|sent| sent.has("follow"))))
             } @else {
                 (aside(if ask.mode == Mode::Once { "page-ask-once" } else { "page-ask-reference" }))
             }
@@ -230,82 +229,51 @@ pub fn follow_choice(peer: &str, is_checked: bool) -> Markup {
 
 async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let only = sent.words("lend");
-    let here = format!("/asks/{id}");
     if only.is_empty() {
-        return Ok(context.tell(here, "page-ask-nothing-ticked"));
+        return ask_again(context, id, &sent, say("page-ask-nothing-ticked")).await;
     }
     let ask = context.call(ShowAsk::new(&id)).await?.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
-    // A day that was typed counts, also if its radio button was forgotten.
-    let day = sent.one_or("day", sent.one("until"));
+    let day = sent.one(if sent.one("until") == "day" { "day" } else { "until" });
     if let Some(until) = locale().end_of_day(day) {
         answer.until = Some(until);
     } else if sent.one("until") == "day" {
-        return Ok(context.tell(here, "page-ask-no-day"));
+        return ask_again(context, id, &sent, say("page-ask-no-day")).await;
     }
     if ask.mode == Mode::Follow && !sent.has("follow") {
         answer.mode = Some("once".to_owned());
     }
-    if let Err(trouble) = context.call(answer.terms(sent.some("terms"))).await {
-        if sent.has("terms") || !terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
-            return Err(trouble);
-        }
-        return Ok(context.tell(here, say_about("terms-page-held", &ask.peer)));
+    let Err(error) = context.try_call(answer.terms(sent.some("terms"))).await else {
+        return lent(context.about(&ask.peer).await, &id).await;
+    };
+    let why = bdi(&context.refusal(&error)?);
+    if !sent.has("terms") && terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
+        return Ok(context.tell(format!("/asks/{id}"), say_about("terms-page-held", &ask.peer)));
     }
-    Ok(go(format!("/asks/{id}/lent")))
+    ask_again(context, id, &sent, why).await
 }
 
-async fn lent(context: PageContext, id: String) -> PageResult {
-    let ask = context.call(ShowAsk::new(&id)).await?.ask;
-    let Some(grant) = &ask.grant else { return Ok(go(format!("/asks/{id}"))) };
-    let grant = context.call(ShowGrant::new(grant)).await?.grant;
-    let mut selectors = grant.selectors;
-    if let Some(answers) = &ask.answers_grant {
-        selectors.extend(context.call(ShowGrant::new(answers)).await?.grant.selectors);
+async fn ask_again(mut context: PageContext, id: String, sent: &FormData, why: Markup) -> PageResult {
+    context.said = Some(failed(why));
+    question(context, id, Some(sent)).await
+}
+
+/// Leads to the company's page, which shows what it has, and says what was just lent.
+async fn lent(context: PageContext, id: &str) -> PageResult {
+    let ask = context.call(ShowAsk::new(id)).await?.ask;
+    let (mut selectors, mut until, mut has_it) = (Vec::new(), None, true);
+    for grant in ask.answers_grant.iter().chain(&ask.grant) {
+        let grant = context.call(ShowGrant::new(grant)).await?.grant;
+        until = time(&grant.until);
+        has_it &= grant.last_delivery.is_some();
+        selectors.extend(grant.selectors);
     }
-    let peer = &ask.peer;
-    let values = context.preview(peer, &texts(&selectors)).await?;
-    let context = context.about(peer).await;
-    let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(selector));
-    let (lent, stayed): (Vec<_>, Vec<_>) = things(&ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
-    let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), grant.last_delivery.is_some());
-    context.question(Tab::Companies, peer).show(html! {
-        div.top {
-            h1 { (msg!("page-lent-title", peer, until = locale().until(time(&grant.until)))) }
-            p.lead aria-live="polite" {
-                (msg!(if has_it { "page-lent-has" } else { "page-lent-waits" }, peer, count))
-            }
-        }
-        dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
-        p {
-            @if !stayed.is_empty() {
-                (msg!("page-lent-stayed", things = mention_own(&stayed))) " "
-            }
-            (say("page-lent-see"))
-        }
-        div.actions {
-            (button_to("/", "page-back-today"))
-            (link_to(take_back_path(peer, &[]), "page-lent-take-back"))
-        }
-    })
-}
-
-async fn say_no(_context: PageContext, id: String) -> PageResult {
-    Ok(go(format!("/asks/{id}/no")))
-}
-
-/// Before declining, the person may give a reason.
-async fn ask_why(context: PageContext, id: String) -> PageResult {
-    let ask = context.call(ShowAsk::new(&id)).await?.ask;
-    let peer = &ask.peer;
-    context.question(Tab::Companies, "page-ask-no").show(html! {
-        (back(format!("/asks/{id}"), "page-ask-back"))
-        (heading(msg!("page-no-title", peer), msg!("page-no-learns", peer)))
-        (context.part_form(format!("/asks/{id}/why"), html! {
-            (TextArea::new("why", hinted("page-no-why", msg!("page-no-why-how", peer)), "").max_length(1000))
-            (submit_or("page-ask-no", format!("/asks/{id}"), "page-ask-later"))
-        }))
-    })
+    let (peer, things) = (&ask.peer, marked(mention_own(&selectors)));
+    let said = html! {
+        (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
+        @if !has_it { " " (say("page-lent-waits")) }
+    };
+    Ok(context.tell(company_path(peer), said))
 }
 
 async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult {

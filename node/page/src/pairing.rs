@@ -1,7 +1,11 @@
 //! Screens that pair two nodes: one side scans the other's code, and both confirm the same six words.
 
+pub mod retries;
+
+use std::time::Duration;
+
 use allod_api::{
-    AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach, ListPeers,
+    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson, LetOthersReach, ListPeers,
     MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState, PeerJson, RenamePeer, ReportMove,
     ShowPairing, ShowStatus, Text, Url,
 };
@@ -28,11 +32,19 @@ use crate::{
 
 /// How many of this node's codes can be shown at once.
 const CODES_MAX: usize = 8;
+/// How long a screen waits for what may not come soon.
+const BRIEFLY: Duration = Duration::from_millis(400);
+/// How long it waits for the confirmation and for the request that follow a counter code by themselves.
+const COUNTER_AWAITED: Duration = Duration::from_secs(5);
+/// The pause between two looks for that request.
+const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 pub fn routes() -> Routes {
     Routes::new()
         .route("/connect", get(choose).post(read))
         .post("/connect/show", show)
+        .post("/connect/retries", retries::begin)
+        .post("/connect/retries/{id}/stop", retries::stop)
         .post("/connect/{id}/stop", stop)
         .route("/connect/frame", routing::post(camera))
         .get("/connect/{id}", stage)
@@ -117,6 +129,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
             div.note.bad role="alert" { p { b { (wrong) } } (paragraph("page-connect-wrong")) }
         }
         (missed)
+        (retries::under_way(context).await?)
         div.sides.even data-still {
             section.part {
                 (subheading("page-connect-theirs"))
@@ -186,6 +199,9 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
     } else {
         let client = client.clone().speaking(lang());
         let begun = client.call_within(AcceptInvitation::new(typed).markets(markets), PAIRING_DEADLINE).await;
+        if let Some(silence) = begun.as_ref().ok().and_then(counter_silence).filter(|_| !context.is_company()) {
+            return retries::question(context, typed, markets, bdi(&context.reason(&silence)));
+        }
         begun.map(|view| go(format!("/connect/{}", view.id)))
     };
     let error = match accepted {
@@ -206,6 +222,12 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
         _ => context.reason(&error),
     };
     choose_page(context, typed, moved, Some(why)).await
+}
+
+/// Why a counter code led to nobody, if a later try may succeed.
+fn counter_silence(view: &PairingJson) -> Option<ErrorBody> {
+    let error: ErrorBody = allod_client::read(view.error.clone()?).ok()?;
+    (view.by_code && error.code == Code::Unreachable).then_some(error)
 }
 
 /// Returns the code in a camera frame, if there is one.
@@ -248,7 +270,7 @@ pub fn drawn(text: &str) -> Markup {
 async fn shown(context: PageContext, id: String) -> PageResult {
     let invited = locked(&context.page.kept::<Codes>().0).iter().find(|code| code.id == id).cloned();
     let Some(invited) = invited else { return Ok(go("/connect")) };
-    let view = poll(&context, &id, PairingState::Open).await?;
+    let view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     if view.stage != PairingState::Open {
         return Ok(go(format!("/connect/{id}")));
     }
@@ -266,18 +288,24 @@ async fn shown(context: PageContext, id: String) -> PageResult {
 }
 
 /// Returns a pairing's stage. The long poll is cut short, since a person is waiting for the page.
-async fn poll(context: &PageContext, id: &str, seen: PairingState) -> Result<PairingJson, PageError> {
+async fn poll(
+    context: &PageContext,
+    id: &str,
+    seen: PairingState,
+    patience: Duration,
+) -> Result<PairingJson, PageError> {
     let request = ShowPairing::new(id).seen(seen);
-    let asked = context.within(std::time::Duration::from_millis(400), context.call(request));
+    let asked = context.within(patience, context.call(request));
     asked.await.unwrap_or_else(|| Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }))
 }
 
 /// Shows a pairing's current stage. The query's `name` is the company's new petname, since the pairing only knows the
 /// initial one.
 async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
-    let mut view = poll(&context, &id, PairingState::Open).await?;
+    let mut view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
+    let patience = if view.by_code { COUNTER_AWAITED } else { BRIEFLY };
     if view.stage == PairingState::Waiting {
-        let later = poll(&context, &id, PairingState::Waiting).await?;
+        let later = poll(&context, &id, PairingState::Waiting, patience).await?;
         if later.stage != PairingState::Waiting {
             view = later;
         }
@@ -290,7 +318,10 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         }
         Some(PairingState::Waiting) if !view.by_code => waiting(&context.here.to_string(), peer),
         Some(PairingState::Paired) => {
-            return Ok(context.done(company_path(peer), say_about("page-connected", peer)));
+            return Ok(match context.within(patience, first_ask(&context, peer)).await {
+                Some(ask) => go(Url::new("/asks").part(&ask?)),
+                None => context.done(company_path(peer), say_about("page-connected", peer)),
+            });
         }
         Some(PairingState::Ended) => {
             let error = allod_client::read(view.error.unwrap_or_default()).map_err(|error| context.trouble(&error))?;
@@ -305,6 +336,16 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         },
     };
     context.question(Tab::Companies, "page-connect-title").show(content)
+}
+
+/// Waits for an open ask of this company, and returns its id.
+async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageError> {
+    loop {
+        if let Some(ask) = context.overview().await?.asks.iter().find(|ask| ask.peer == peer) {
+            return Ok(ask.ask.clone());
+        }
+        context.client.environment().sleep(LOOK_EVERY).await;
+    }
 }
 
 fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson) -> Markup {

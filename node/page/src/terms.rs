@@ -1,9 +1,9 @@
 //! Screens that show and choose the person's terms, answer a company's terms, and list what was signed.
 
 use allod_api::{
-    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, Enforcement, ListGrants, ListProposals,
-    ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowProposal, ShowReceipt,
-    TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url, needs_letter,
+    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, DeclineAsk, Enforcement, ListGrants,
+    ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowProposal,
+    ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url, needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -345,7 +345,8 @@ async fn question(
 async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
     let ask = Url::new("/asks").part(sent.one("ask"));
     if sent.one("answer") == "no" {
-        return Ok(go(ask.word("no")));
+        context.call(DeclineAsk::new(sent.one("ask"))).await?;
+        return Ok(context.done("/", "page-no-done"));
     }
     let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else { return one(context, id, sent).await };
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
@@ -381,16 +382,18 @@ fn is_unsigned(under: &TermsChoiceJson) -> bool {
 /// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms` offers the basic
 /// ones.
 pub fn going_with(under: &TermsChoiceJson, peer: &str) -> Markup {
+    let is_basic = under.state == TermsState::BuiltIn;
     html! {
-        section.part {
-            (subheading("terms-page-go-with"))
-            (numbered(&under.clauses))
-            (bold_line(msg!(under.standing(), peer)))
+        div {
+            (folded(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {
+                (numbered(&under.clauses))
+                p { (bold("terms-page-broken")) " " (say_about("terms-page-broken-then", peer)) }
+            }))
+            @if !is_basic { (bold_line(msg!(under.standing(), peer))) }
             @if is_unsigned(under) {
                 (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)
                     .titled(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))
             }
-            (folded(msg!("terms-page-broken", peer), paragraph(msg!("terms-page-broken-then", peer))))
         }
     }
 }

@@ -3,7 +3,7 @@
 //! With `ALLOD_SCREENSHOTS=DIR` a picture of each screen that is looked at is written there.
 
 use std::{
-    cell::RefCell,
+    cell::{Cell, RefCell},
     fs,
     path::{Path, PathBuf},
     process::Command,
@@ -50,6 +50,8 @@ pub struct Browser {
     pub audits: bool,
     /// The JPEG file that its camera sees.
     pub camera: PathBuf,
+    /// How many times something was clicked, or pressed with the keyboard.
+    pub clicks: Cell<usize>,
     findings: RefCell<Vec<String>>,
     host: String,
     session: String,
@@ -103,8 +105,16 @@ impl Browser {
             options["prefs"] = json!({});
         }
         let (host, session) = (format!("127.0.0.1:{port}"), "/session".to_owned());
-        let mut browser =
-            Self { habits, audits: false, camera, findings: RefCell::default(), host, session, _driver: driver };
+        let mut browser = Self {
+            habits,
+            audits: false,
+            camera,
+            clicks: Cell::new(0),
+            findings: RefCell::default(),
+            host,
+            session,
+            _driver: driver,
+        };
         let wanted = json!({ "goog:chromeOptions": options, "timeouts": { "script": 120_000 } });
         let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
         browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
@@ -118,7 +128,8 @@ impl Browser {
         Some(browser)
     }
 
-    fn resize(&self, height: u64) {
+    /// Sets the window's height, and the width that the habits call for.
+    pub fn resize(&self, height: u64) {
         let width = if self.habits.narrow { 390 } else { 1280 };
         self.devtools(
             "Emulation.setDeviceMetricsOverride",
@@ -228,6 +239,7 @@ impl Browser {
     #[track_caller]
     pub fn click(&self, selector: &str) {
         let element = self.find(selector);
+        self.clicks.set(self.clicks.get() + 1);
         if self.habits.keyboard {
             self.tab_to(selector);
             self.press(if selector.starts_with("input") { ' ' } else { ENTER });

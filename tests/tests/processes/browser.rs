@@ -249,8 +249,9 @@ impl Visit {
         browser.click("input[value$=email]");
         browser.look("ask");
         browser.follow("button.counts");
+        browser.awaits("#said mark", "mail");
         browser.look("ask-lent");
-        browser.follow("main .button");
+        browser.follow("a.brand");
         self.shop.awaits("contact/me/city", ANA, "Paris");
         self.shop.awaits("contact/me/email", ANA, "ana@example.org");
         self.shop.awaits_refusal("contact/me/phone", ANA, "no_grant");

@@ -1,6 +1,12 @@
-//! Tests of counter codes and of invitations with a request, on the command line of real nodes.
+//! Tests of counter codes and of invitations with a request, on real nodes.
 
-use allod_tests::process::{Engine, World, until};
+use allod_tests::{
+    process::{Engine, Node, Running, World, control::request, until},
+    real::{clock::Clock, process::free_port},
+};
+use serde_json::json;
+
+use crate::{backup::restored, insights::enter};
 
 #[test]
 fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
@@ -34,4 +40,99 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     until("the request arrives", 60, || !ben.items("asks").is_empty());
     let invited = shop.does("peers show K-7");
     assert!(invited["peer"] == "ben" && invited["words"].is_null(), "{invited}");
+}
+
+#[test]
+fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_ended() {
+    let world = World::new(Engine::Sled);
+    let (mut shop, mut ana) = (world.vendor("shop"), world.home("ana", "person"));
+    let Some((clock, environment)) = Clock::beside(&ana.home) else { return println!("skipped: no libfaketime") };
+    ana.environment = environment;
+    // The story ends at the true time, at which the shop runs.
+    clock.set("-4d");
+    ana.start();
+    ana.does("set contact/me/city=Lyon contact/me/name=Ana");
+    let add = "code add --ask contact/me/city --ask contact/me/name --purpose delivery";
+    let [good, withdrawn] = [(); 2].map(|()| shop.does(add));
+    shop.does(&format!("code remove {}", withdrawn["id"].as_str().unwrap()));
+    let [good, withdrawn] = [&good, &withdrawn].map(|code| code["code"].as_str().unwrap());
+    shop.stop();
+
+    let scan = format!("--part\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\n{good}\r\n--part--\r\n");
+    let asked = enter(&ana).submit("/connect", "/connect", &scan).body;
+    assert!(["keep trying", "stick one over", "IP address"].iter().all(|part| asked.contains(part)), "{asked}");
+    assert!(!today(&ana).contains("trying"), "nothing is tried without her yes");
+    keep_trying(&ana, good);
+    clock.set("-1h");
+    assert!(today(&ana).contains("within three days"));
+
+    keep_trying(&ana, good);
+    let backup = world.place().join("backup");
+    ana.does(&format!("backup {}", backup.display()));
+    let id = request(&ana, "GET", "/v1/retries", "").json()["items"][0]["id"].take();
+    let stop = format!("/connect/retries/{}/stop", id.as_str().unwrap());
+    crate::page::presses(&ana, "/", &stop);
+    assert!(!today(&ana).contains("trying"));
+    let back = world.nowhere("back");
+    restored(&back, &backup, &ana.phrase, Engine::Sled).json().unwrap();
+    assert!(today(&back.started()).contains("stopped trying when you restored"));
+
+    shop.start();
+    keep_trying(&ana, good);
+    let by_hand = request(&ana, "POST", "/v1/accept", &json!({ "text": good }).to_string()).json();
+    request(&ana, "POST", &format!("/v1/pairings/{}/confirm", by_hand["id"].as_str().unwrap()), r#"{"same":false}"#);
+    assert!(!today(&ana).contains("trying"), "an earlier scan does not overrule her no");
+
+    keep_trying(&ana, withdrawn);
+    keep_trying(&ana, good);
+    ana.crash();
+    ana.does("lock");
+    clock.set("+0");
+    ana.does("unlock");
+    until("the request arrives", 60, || !ana.items("asks").is_empty());
+    let told = today(&ana);
+    assert!(["has withdrawn", "now connected", "nobody has checked"].iter().all(|part| told.contains(part)), "{told}");
+    assert!(ana.items("grants").is_empty());
+
+    let (mut page, ask) = (enter(&ana), format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap()));
+    for day in ["", "2001-01-01"] {
+        let again = page.submit(&ask, &ask, &format!("lend=contact/me/city&until=day&day={day}")).body;
+        assert!(again.contains(r#"city" checked>"#) && again.contains(r#"value="contact/me/name">"#), "{again}");
+    }
+    page.submit(&ask, &ask, "lend=contact/me/city");
+    shop.awaits("contact/me/city", "ana", "Lyon");
+    assert!(!today(&ana).contains("now connected"));
+}
+
+#[test]
+fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_market() {
+    let world = World::new(Engine::Sled);
+    let (shop, ana) = (world.vendor("shop"), world.person("ana"));
+    let retry = |body: serde_json::Value| request(&ana, "POST", "/v1/retries", &body.to_string());
+    let invited = request(&shop, "POST", "/v1/invitations", "{}").json();
+    assert_eq!(retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status, 400);
+    let (_market, url) = market_of(&world, &shop);
+    let code = shop.does("code add");
+    assert_eq!(retry(json!({ "text": code["code"] })).json()["error"]["id"], "node-markets-not-agreed");
+    assert_eq!(retry(json!({ "text": code["code"], "markets": [url] })).status, 200);
+}
+
+/// Starts a market, adds it to the shop's, and returns it with its address.
+pub fn market_of(world: &World, shop: &Node) -> (Running, String) {
+    let listen = format!("127.0.0.1:{}", free_port());
+    let url = format!("http://{listen}");
+    let mut market = world.nowhere("market").begins(&format!("market serve --json --url {url} --listen {listen}"));
+    market.next_json();
+    shop.does(&format!("market add {url} --yes"));
+    (market, url)
+}
+
+fn keep_trying(node: &Node, code: &str) {
+    let text = String::from_iter(code.bytes().map(|byte| format!("%{byte:02x}")));
+    enter(node).submit("/connect", "/connect/retries", &format!("text={text}"));
+    assert!(today(node).contains("Stop trying"));
+}
+
+fn today(node: &Node) -> String {
+    enter(node).get("/").body
 }

@@ -25,7 +25,11 @@ use allod_protocol::{
     step::command::{self, Asking, PairingStage, PairingView, WordsAre},
 };
 
-use super::through_markets::{check_consent, explained};
+use super::{
+    retries::id_of,
+    retrying,
+    through_markets::{allow_dialling, explained},
+};
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{read_mode_for, read_purpose, selectors},
@@ -129,14 +133,6 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     Ok(InvitedJson { id: id.long(), invitation: text, expires: Time(expires) })
 }
 
-async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Reply<()> {
-    check_consent(api, scanned, agreed_markets).await?;
-    if let Some(before_dialling) = api.host.hooks.before_dialling {
-        before_dialling(api, scanned.addresses()).await;
-    }
-    Ok(())
-}
-
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
     let scanned = read_invitation(&request.text).ok();
@@ -145,6 +141,12 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     }
     let explain = |failure| scanned.iter().fold(failure, explained);
     let pairing = api.output(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    if let Some(Scanned::Code(code)) = &scanned
+        && pairing.ended.is_none()
+    {
+        // She now decides herself, and an earlier scan must not overrule her no.
+        retrying::remove(&api, id_of(&code.to_text())).await?;
+    }
     let error = pairing.ended.clone().and_then(|refusal| error_body(explain(refusal.into())));
     Ok(PairingJson { error, ..view(&api, pairing) })
 }

@@ -21,6 +21,15 @@ pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> R
     if unknown.is_empty() { Ok(()) } else { Err(NodeRefusal::MarketsNotAgreed { markets }.into()) }
 }
 
+/// Checks that consent, and lets the network dial the code's addresses.
+pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Reply<()> {
+    check_consent(api, scanned, agreed_markets).await?;
+    if let Some(before_dialling) = api.host.hooks.before_dialling {
+        before_dialling(api, scanned.addresses()).await;
+    }
+    Ok(())
+}
+
 /// If nobody answered, says that a market was tried too, or that one is needed.
 pub fn explained(failure: Failure, scanned: &Scanned) -> Failure {
     let is_code = failure.id == (Refusal::CounterSilent {}).id();

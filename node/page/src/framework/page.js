@@ -132,6 +132,10 @@ if (camera && navigator.mediaDevices?.getUserMedia) {
     }
   });
 }
+// A picture of a new company's code is read at once, as the camera's is.
+camera?.querySelector("#photo").addEventListener("change", ({ target }) => {
+  if (target.files.length && !target.form.elements.moved) target.form.submit();
+});
 // Links of companies' web sites open here, once the person has said so to the browser.
 if (camera && navigator.registerProtocolHandler) {
   try {

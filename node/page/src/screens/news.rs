@@ -5,7 +5,7 @@ use futures::FutureExt;
 use crate::{
     breaches, domain,
     framework::{Reader, news::Source},
-    gifts, peers, rights, rules,
+    gifts, pairing, peers, rights, rules,
 };
 
 pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
@@ -15,6 +15,7 @@ pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
         breaches::news(reader).boxed(),
         peers::untold::news(reader).boxed(),
         domain::news(reader).boxed(),
+        pairing::retries::news(reader).boxed(),
         gifts::news(reader).boxed(),
     ]
 }

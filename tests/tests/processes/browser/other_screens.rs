@@ -45,10 +45,10 @@ impl Visit {
         browser.follow(OPEN_BUTTON);
         browser.awaits(".asked mark", "Lyon");
         self.desktop.node.does("remove address/home --yes");
-        browser.follow("button[formaction]");
+        browser.click("#no summary");
         browser.look("ask-no");
         browser.fill("#why", "No calls.");
-        browser.follow(BUTTON);
+        browser.follow("#no button");
         until("the shop has the reason", 60, || self.shop.does("asks --out").to_string().contains("No calls."));
         self.see("/happened?q=ponts", "happened");
         browser.find(".happened li");

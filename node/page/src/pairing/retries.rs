@@ -1,0 +1,114 @@
+//! Offers to keep trying a counter code whose company did not respond, and tells how that ended.
+
+use allod_api::{AskWay, ListAsks, ListRetries, RetryCode, RetryJson, RetryState, ShowPeer, StopRetry, Time, Url};
+use allod_client::ClientError;
+use allod_protocol::{
+    model::refusal::Code,
+    step::command::{AskState, PeerState},
+};
+use maud::{Markup, html};
+
+use crate::{
+    domain::identity,
+    framework::{FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company_path, parts::*},
+};
+
+/// Takes the place of "Connect with …?". A code must not get round that question by staying silent at first.
+pub fn question(context: &PageContext, typed: &str, markets: &[&str], why: impl Phrase) -> PageResult {
+    context.question(Tab::Companies, "page-connect-title").show(html! {
+        (back("/connect", "page-connect-title"))
+        (heading("page-retry-title", why))
+        (paragraph("page-retry-how"))
+        div.note { (paragraph("page-by-code-sticker")) (paragraph("page-retry-shows")) }
+        (context.actions_form("/connect/retries", html! {
+            (hidden_field("text", typed))
+            @for market in markets { (hidden_field("market", market)) }
+            (main_button("page-retry-do"))
+            (second_button_to("/connect", "page-retry-no"))
+        }))
+    })
+}
+
+pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
+    let (typed, markets) = (sent.one("text"), sent.all("market"));
+    let why = match context.try_call(RetryCode::new(typed).markets(&markets[..])).await {
+        Ok(_) => return Ok(context.done("/", "page-retry-begun")),
+        Err(ClientError::Answered(error)) if error.code == Code::Conflict => say("page-retry-too-many"),
+        Err(error) => bdi(&context.refusal(&error)?),
+    };
+    Ok(context.tell(Url::new("/connect").with("text", typed), failed(why)))
+}
+
+pub async fn stop(context: PageContext, id: String) -> PageResult {
+    Ok(match context.call_or_none(StopRetry::new(id)).await? {
+        Some(_) => context.done("/", "page-retry-stopped"),
+        None => context.tell("/", "page-retry-over"),
+    })
+}
+
+/// Lists the codes that are tried, so that she can stop one that she has put off on Today.
+pub async fn under_way(context: &PageContext) -> Result<Markup, PageError> {
+    let listed = context.items(ListRetries::new()).await?;
+    Ok(html! {
+        @for retry in listed.iter().filter(|retry| retry.state == RetryState::Trying) {
+            section.tight {
+                (subheading("page-retry-trying"))
+                (paragraph(line(retry, at("page-retry-until", &retry.until))))
+                (context.post_button("", "second", stop_path(retry), "page-retry-stop"))
+            }
+        }
+    })
+}
+
+/// Returns a news item for each code that is tried or has ended lately.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let mut news = Vec::new();
+    for retry in reader.items(ListRetries::new()).await? {
+        let item = match (retry.state.known(), &retry.peer) {
+            (_, Some(peer)) => reached(reader, &retry, peer).await?,
+            (Some(RetryState::Trying), _) => Some(trying(reader, &retry)),
+            (Some(RetryState::Unanswered), _) => Some(not_connected(&retry, "page-retry-unanswered")),
+            (Some(RetryState::Withdrawn), _) => Some(not_connected(&retry, "page-retry-withdrawn")),
+            (Some(RetryState::Restored), _) => Some(not_connected(&retry, "page-retry-restored")),
+            _ => Some(not_connected(&retry, "page-retry-failed")),
+        };
+        news.extend(item.map(|item| item.cause(retry.scanned.0.as_millis())));
+    }
+    Ok(news)
+}
+
+fn trying(reader: &Reader, retry: &RetryJson) -> Item {
+    Item::new(Rank::Ends, "page-retry-trying", "/connect", line(retry, at("page-retry-until", &retry.until)))
+        .action_form(reader.button(stop_path(retry), "page-retry-stop"))
+        .lasting()
+}
+
+fn not_connected(retry: &RetryJson, why: &'static str) -> Item {
+    Item::new(Rank::Waits, "page-retry-ended", "/connect", line(retry, why))
+        .action("/connect", "page-by-code-again")
+        .notice("page-retry-ended", why)
+}
+
+/// The connection is no longer news once she has answered a request of that company.
+async fn reached(reader: &Reader, retry: &RetryJson, peer: &str) -> Result<Option<Item>, ClientError> {
+    let asks = reader.all(ListAsks::new().direction(AskWay::In)).await?;
+    if asks.iter().any(|ask| ask.peer == peer && ask.state != AskState::Open && ask.state != AskState::Withdrawn) {
+        return Ok(None);
+    }
+    let company = reader.call(ShowPeer::new(peer)).await?;
+    let title = if company.state == PeerState::Pending { "page-retry-pending" } else { "page-retry-connected" };
+    Ok(Some(Item::new(Rank::NewCompany, msg!(title, peer), company_path(peer), line(retry, identity(&company)))))
+}
+
+/// A code holds no name, so it is known by the time of its scan.
+fn line(retry: &RetryJson, rest: impl Phrase) -> Markup {
+    html! { (at("page-retry-scanned", &retry.scanned)) " " (rest.markup()) }
+}
+
+fn at(id: &str, moment: &Time) -> Markup {
+    say(msg!(id, day = locale().date(moment.0), time = locale().clock(moment.0)))
+}
+
+fn stop_path(retry: &RetryJson) -> String {
+    format!("/connect/retries/{}/stop", retry.id)
+}
