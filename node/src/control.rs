@@ -146,6 +146,7 @@ mod contract {
             "get /v1/insights",
             "get /v1/insights/contracts",
             "get /v1/insights/overview",
+            "post /v1/insights/contracts/{id}/name",
             "get /v1/payments",
             "get /v1/documents",
             "get /v1/documents/{id}",

@@ -402,6 +402,13 @@ impl CompanyJson {
         all.into_iter().filter(|(_, count)| *count > 0).collect()
     }
 
+    /// Whether this name, from a bank statement or typed by the person, is one of its own. A peer has no such name
+    /// until the person merges it with a company.
+    #[must_use]
+    pub fn is_called(&self, name: &str) -> bool {
+        self.ids.contains(&addressee("", name))
+    }
+
     #[must_use]
     pub fn mails(&self) -> u64 {
         self.mail.iter().map(|sender| u64::from(sender.mails)).sum()

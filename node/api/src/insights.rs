@@ -16,6 +16,8 @@ pub const LEFT_OUT: &str = "left-out";
 pub const AVERAGED: [&str; 3] = ["sleep", "weight", "pulse"];
 /// The group of the nights of which only the time in bed is known.
 pub const IN_BED: &str = "in_bed";
+/// The longest name of a contract, in characters.
+pub const CONTRACT_NAME_MAX: usize = 60;
 
 operations! {
     /// One `SELECT` over all own records: a table a kind, a column a field.
@@ -46,6 +48,12 @@ operations! {
 
     /// The contracts that the payments show, the next to renew first.
     GET "/v1/insights/contracts" ListContracts -> Items<ContractJson>;
+
+    /// Names the contract to which the payment `transaction/{id}` belongs.
+    POST "/v1/insights/contracts/{id}/name" NameContract[id](
+        /// At most 60 characters. An empty one removes the name that the person gave.
+        name: String,
+    ) -> ContractJson;
 
     /// The last week of spending, the contracts, and each meter against the year before.
     GET "/v1/insights/overview" ShowInsights -> InsightsJson;
@@ -158,6 +166,8 @@ json_structs! {
         count: u64,
         /// The bank's text of its last payment, if the company has several contracts.
         label?: Option<String>,
+        /// What the person calls it, or else the words of the bank's text that the company's other contracts lack.
+        name?: Option<String>,
         /// The cancellation that ends it.
         cancelled?: Option<CancelledJson>,
         /// The wish whose chosen offer replaces it.

@@ -294,7 +294,7 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
                 .as_ref()
                 .map(|one| warning(locale(), one).unwrap_or_else(|| locale().text("insights-cancelled-short")));
             row! {
-                "insights-column-company" => full_name(contract),
+                "insights-column-company" => full_name(locale(), contract),
                 "insights-column-price" => price(locale(), contract),
                 "insights-column-next" => ended.unwrap_or_else(|| expected(locale(), contract)),
                 "insights-column-rose" => rise,
@@ -317,12 +317,15 @@ async fn show_contracts(session: &Session) -> Done {
 /// Summarises the contracts of an import.
 fn found_text(found: &Found) -> String {
     let table = tabulate(found.contracts.iter().take(NAMED), |contract| {
-        row! { "insights-column-company" => full_name(contract), "insights-column-price" => price(locale(), contract) }
+        row! {
+            "insights-column-company" => full_name(locale(), contract),
+            "insights-column-price" => price(locale(), contract),
+        }
     });
     let mut lines = vec![String::new(), format!("{}.", found.title()), draw(table)];
     lines.extend(found.others());
     for (contract, why) in found.risen() {
-        lines.push(format!("{}. {why}", locale().text(msg!("insights-dearer", name = full_name(contract)))));
+        lines.push(format!("{}. {why}", locale().text(msg!("insights-dearer", name = full_name(locale(), contract)))));
     }
     lines.push(translate("insights-found-next"));
     lines.join("\n")

@@ -4,6 +4,7 @@ node-no-company = No company on your list is called "{ $name }".
     .try = allod companies, or allod companies add { $name }
 node-bad-company-detail = { $what ->
     [name] A company needs a name of up to 200 characters.
+    [contract] A contract’s name can have up to 60 characters.
     [thing] Describe what it has in a few words, up to 200 characters.
     [email] Enter an email address like privacy@example.com.
     [web] Enter a web address like https://example.com/privacy.
@@ -205,7 +206,6 @@ page-register-mails = { $count } { $count ->
  }
 page-register-last = The latest was on { $day }.
 page-register-unproven = Your email provider didn’t confirm the sender.
-page-register-charges = See all years
 page-register-you-noted = You noted this.
 page-register-maybe = It may have this.
 page-register-yes = Yes, it has this

@@ -4,6 +4,7 @@ node-no-company = Aucune entreprise de votre liste ne s’appelle « { $name } �
     .try = allod companies, ou allod companies add { $name }
 node-bad-company-detail = { $what ->
     [name] Il faut un nom à cette entreprise, de 200 caractères au plus.
+    [contract] Le nom d’un contrat compte 60 caractères au plus.
     [thing] Dites ce qu’elle a en quelques mots, 200 caractères au plus.
     [email] Ce n’est pas une adresse e-mail comme dpo@example.com.
     [web] Ce n’est pas une adresse web comme https://example.com/contact.
@@ -205,7 +206,6 @@ page-register-mails = { $count } { $count ->
  }
 page-register-last = Le dernier date du { $day }.
 page-register-unproven = Votre messagerie n’a pas confirmé l’expéditeur.
-page-register-charges = Voir toutes les années
 page-register-you-noted = Vous l’avez noté.
 page-register-maybe = Elle l’a peut-être.
 page-register-yes = Oui, elle l’a

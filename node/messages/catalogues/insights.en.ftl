@@ -123,7 +123,6 @@ insights-renew-soon = { $count ->
         [one] One contract renews
        *[other] { $count } contracts renew
     } within two months
-insights-renews-lead = Allod works this out from your payments. It doesn’t come from the companies.
 insights-renews = { $name } renews for { $months ->
         [12] a year
        *[other] { $months } months
@@ -162,19 +161,16 @@ insights-renews-guessed = Renewals are estimated from your payments. Check your 
 insights-coming = Regular payments
 insights-coming-week = About <b>{ $amount }</b> expected in the next 7 days: { $names }.
 insights-next-renewal = Next renewal
-page-kind-renewal = Contracts you’re keeping
+page-kind-renewal = Notes on contracts
 insights-dearer = { $name }: price went up
 insights-dearer-by = <b>{ $amount } more</b> a year
 insights-dearer-why = Up from { $before } to { $price } since { $day }.
 insights-dearer-title = Prices that went up
-insights-dearer-count = and { $count } went up in price
 insights-rose = on { $day }, from { $before }
-insights-all-title = All your regular payments
 insights-all-cost = { $count ->
-        [one] It costs
-       *[other] These { $count } cost
+        [one] Your contract costs
+       *[other] Your { $count } contracts cost
     } you about { $amount } a month.
-insights-all-caption = Sorted by yearly cost
 insights-notice = One update this week
 insights-notice-renews = A contract renews on { $day }.
 insights-notice-dearer = The price of a contract went up.
@@ -195,14 +191,8 @@ insights-found-waiting = Allod is still looking for your contracts.
 ## One company
 
 insights-charged = You’ve paid { $name } { $amount } since { $year }
-insights-you-pay = You pay about { $price }.
-insights-one-regular = One regular payment is about { $price }.
-insights-among-others = Allod thinks { $regular } of these { $all } payments are regular. The total and the chart include all of them.
-insights-see-these = See these payments
+insights-among-others = Allod thinks { $regular } of these { $all } payments are regular. The totals include all of them.
 insights-total-by-year = What you paid { $name } each year
-insights-can-do = What you can do
-insights-see-payments = See each payment
-insights-see-company = See what data { $name } has about you
 
 ## Energy
 
@@ -295,7 +285,6 @@ insights-column-before = Year before
 insights-column-category = Category
 insights-column-company = Paid to
 insights-column-next = Expected
-insights-column-yearly = Per year
 insights-column-payments = Payments
 insights-column-price = Price
 insights-column-rose = Price went up

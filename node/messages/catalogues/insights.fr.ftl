@@ -123,7 +123,6 @@ insights-renew-soon = { $count ->
         [one] Un contrat se renouvelle
        *[other] { $count } contrats se renouvellent
     } d’ici deux mois
-insights-renews-lead = Allod le déduit de vos paiements. Aucune entreprise ne le lui dit.
 insights-renews = { $name } se renouvelle pour { $months ->
         [12] un an
        *[other] { $months } mois
@@ -162,22 +161,16 @@ insights-renews-guessed = Les renouvellements sont estimés d’après vos paiem
 insights-coming = Paiements réguliers
 insights-coming-week = Environ <b>{ $amount }</b> à prévoir sous 7 jours : { $names }.
 insights-next-renewal = Prochain renouvellement
-page-kind-renewal = Contrats que vous gardez
+page-kind-renewal = Notes sur vos contrats
 insights-dearer = { $name } : le prix a augmenté
 insights-dearer-by = <b>{ $amount } de plus</b> par an
 insights-dearer-why = Le prix est passé de { $before } à { $price } le { $day }.
 insights-dearer-title = Ce qui a augmenté
-insights-dearer-count = et { $count } { $count ->
-        [one] a
-       *[other] ont
-    } augmenté
 insights-rose = le { $day } ; avant : { $before }
-insights-all-title = Tous vos paiements réguliers
 insights-all-cost = { $count ->
-        [one] Il vous coûte
-       *[other] Ces { $count } paiements vous coûtent
+        [one] Votre contrat vous coûte
+       *[other] Vos { $count } contrats vous coûtent
     } environ { $amount } par mois.
-insights-all-caption = Classés par coût annuel
 insights-notice = Du nouveau cette semaine
 insights-notice-renews = Un contrat se renouvelle le { $day }.
 insights-notice-dearer = Le prix d’un contrat a augmenté.
@@ -198,14 +191,8 @@ insights-found-waiting = Allod cherche encore vos contrats.
 ## One company
 
 insights-charged = Vous avez payé { $amount } à { $name } depuis { $year }
-insights-you-pay = Vous payez environ { $price }.
-insights-one-regular = Un paiement régulier est d’environ { $price }.
-insights-among-others = Sur ces { $all } paiements, Allod en estime { $regular } réguliers. Le total et le graphique les comptent tous.
-insights-see-these = Voir ces paiements
+insights-among-others = Sur ces { $all } paiements, Allod en estime { $regular } réguliers. Les totaux les comptent tous.
 insights-total-by-year = Ce que vous avez payé à { $name } chaque année
-insights-can-do = Ce que vous pouvez faire
-insights-see-payments = Voir chaque paiement
-insights-see-company = Voir vos données chez { $name }
 
 ## Energy
 
@@ -298,7 +285,6 @@ insights-column-before = Un an plus tôt
 insights-column-category = Catégorie
 insights-column-company = Payé à
 insights-column-next = Prévu le
-insights-column-yearly = Par an
 insights-column-payments = Paiements
 insights-column-price = Prix
 insights-column-rose = A augmenté

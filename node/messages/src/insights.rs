@@ -8,7 +8,7 @@ use allod_api::ContractJson;
 use allod_core::finance::contracts::{Contract, Rhythm};
 use rust_decimal::Decimal;
 
-/// A contract without what only a home knows: its record, its label and its cancellation.
+/// A contract without what only a home knows: its record, its label, its name and its cancellation.
 pub fn contract_json(contract: &Contract) -> ContractJson {
     let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
     let (months, weeks) = match contract.rhythm {
@@ -30,6 +30,7 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
         record: String::new(),
         count: contract.payments.len() as u64,
         label: None,
+        name: None,
         cancelled: None,
         replaced_by: None,
     }

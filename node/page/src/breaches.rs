@@ -9,7 +9,7 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go, mention_own,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go, mention_own, mentioned,
         nothing_there, parts::*, take_back_path, time,
     },
     rights::new::request_path,
@@ -49,7 +49,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     context.screen(Tab::Today, about("page-leak-title")).show(html! {
         (back("/", "page-place-today"))
         div.top {
-            h1 { (about("page-leak-title")) }
+            h1 { (msg!("page-leak-title", peer = mentioned(name))) }
             p.lead {
                 (things(breach))
                 @if breach.since.is_some() {

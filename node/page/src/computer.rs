@@ -174,7 +174,7 @@ impl Features for Computer {
                     }
                     None => return Ok(()),
                 },
-                Handover::Unconnected(name) => companies::one(context, name).await?,
+                Handover::Unconnected(name) => companies::one::unconnected(context, name).await?,
                 Handover::Ask(detail) if detail.agent.is_some() => assistants::question::screen(context, detail, None)?,
                 Handover::Request(letter) => letters::one(context, letter),
                 Handover::Found(words) => search::found(context, words).await?,
@@ -220,15 +220,16 @@ impl Features for Computer {
         Box::pin(async move {
             let (entry, is_company) = (companies::read(context, &peer.id).await?, peer.kind.is(NodeKind::Vendor));
             let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
-            Ok(CompanySections {
-                notes: html! { @if is_company { (companies::same::namesakes(&entry)) } },
-                below_loans: html! {
-                    (companies::besides_loans(context, &entry).await?)
-                    (bills::of_company(context, &peer.id).await?)
-                },
-                below_requests: html! { @if may_offer { (buying::sources::of_company(context, peer).await?) } },
-                below_events: html! { @if is_company { (companies::same::section(context, &entry)) } },
-            })
+            let mut sections = companies::one::connected(context, entry).await?;
+            if may_offer {
+                let follow = buying::sources::of_company(context, peer).await?;
+                sections.below_requests = html! { (sections.below_requests) (follow) };
+            }
+            if !is_company {
+                // A person is never merged with a company.
+                (sections.notes, sections.below_events) = Default::default();
+            }
+            Ok(sections)
         })
     }
 

@@ -10,8 +10,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, indexed, parts::*,
-        record_path,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, indexed, mentioned,
+        parts::*, record_path,
     },
 };
 
@@ -30,8 +30,12 @@ fn path(gift: &GiftJson) -> Url {
 }
 
 fn about_gift(id: &str, gift: &GiftJson) -> Markup {
+    naming(bdi(&gift.peer), id, gift)
+}
+
+fn naming(peer: Markup, id: &str, gift: &GiftJson) -> Markup {
     let kind = bdi(&kind_label(&locale(), &gift.kind));
-    say(msg!(id, peer = &gift.peer, kind, count = gift.records))
+    say(msg!(id, peer, kind, count = gift.records))
 }
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
@@ -68,7 +72,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
     context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
         div.top {
-            h1 { (about_gift(title, &gift)) }
+            h1 { (naming(mentioned(&gift.peer), title, &gift)) }
             p.lead { (about_gift("page-gifts-came", &gift)) }
             (aside(identity(&giver)))
         }

@@ -5,7 +5,12 @@ mod outcome;
 mod probable;
 pub(crate) mod queue;
 
-use allod_api::{ExplanationJson, ListRights, RequestDirection, RequestState, ShowRight, Time, WithdrawRight};
+use std::cmp::Reverse;
+
+use allod_api::{
+    ExplanationJson, LetterJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time,
+    WithdrawRight,
+};
 use allod_messages::{
     rights::{last_day, path, standing, subject},
     things::{kind_label, parts},
@@ -13,7 +18,8 @@ use allod_messages::{
 use maud::{Markup, html};
 
 use crate::framework::{
-    Handover, PageContext, PageResult, Routes, Section, Tab, bdi, company_places, go, mention_own, parts::*,
+    Handover, LINES, PageContext, PageResult, Routes, Section, Tab, bdi, company_path, company_places, go, mention_own,
+    parts::*,
 };
 
 /// The most requests that the list loads.
@@ -33,10 +39,7 @@ async fn all(context: PageContext) -> PageResult {
     }
     let mut requests = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
     requests.reverse();
-    // A draft that was dropped was never a request.
-    requests.retain(|one| {
-        one.state != RequestState::Withdrawn || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
-    });
+    requests.retain(counts);
     // Open requests come first, the most urgent on top.
     requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
     let open = requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count();
@@ -52,7 +55,10 @@ async fn all(context: PageContext) -> PageResult {
                     @for request in group {
                         @let link = html! { a href=(path(&request.request)) { (subject(request, lang())) } };
                         li {
-                            @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
+                            div.row {
+                                @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
+                                p.end { (addressee(request)) }
+                            }
                             p.late[request.state == RequestState::Overdue] { (standing(&locale(), request)) }
                         }
                     }
@@ -62,6 +68,45 @@ async fn all(context: PageContext) -> PageResult {
         (context.pager(requests.len()))
         (action_to("/requests/new", "page-request-new"))
     })
+}
+
+/// A draft that was dropped was never a request.
+fn counts(one: &RequestJson) -> bool {
+    one.state != RequestState::Withdrawn || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
+}
+
+/// The name of the company to which a request went, as a link to its page.
+fn addressee(request: &RequestJson) -> Markup {
+    name_link(request.letter.as_ref().map_or_else(|| company_path(&request.who), company_of), &request.who)
+}
+
+/// The page of the company that a letter is about.
+pub fn company_of(LetterJson { proceeding, over_allod, .. }: &LetterJson) -> String {
+    if *over_allod { company_path(&proceeding.who) } else { company_path(&proceeding.addressee()) }
+}
+
+/// Renders the requests to one company, for its page: the open ones first, and then the newest.
+pub fn sent(requests: &[RequestJson]) -> Markup {
+    const SHOWN: usize = 5;
+    let mut all = Vec::from_iter(requests.iter().filter(|request| counts(request)));
+    all.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
+    all.truncate(LINES);
+    let (first, rest) = all.split_at(all.len().min(SHOWN));
+    let line = |request: &&RequestJson| {
+        html! {
+            (dated_row(name_link(path(&request.request), &subject(request, lang())), locale().day(&request.asked)))
+            p.late[request.state == RequestState::Overdue] { (bdi(&standing(&locale(), request))) }
+        }
+    };
+    html! {
+        @if !first.is_empty() {
+            section.part {
+                (subheading("company-page-sent"))
+                (ledger(first, line))
+                @if !rest.is_empty() { (folded(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
+            }
+        }
+    }
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -87,7 +132,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (back("/requests", "page-requests"))
         div.top {
             h1 { (standing(&locale(), &request)) }
-            (lead_line(say(request.right.message("right"))))
+            p.lead { (addressee(&request)) " · " (request.right.message("right")) }
             @if !request.paths.is_empty() {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }

@@ -13,7 +13,7 @@ use crate::{
     domain::identity,
     framework::{
         Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, company_places,
-        mention, mention_own, parts::*, take_back_path, texts, time,
+        mention, mention_own, mentioned, parts::*, take_back_path, texts, time,
     },
 };
 
@@ -79,14 +79,14 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
 }
 
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
-fn name(rule: &RuleJson) -> Markup {
+fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
     let (what, terms) = (&rule.what, texts(&rule.purposes));
     let things =
         if what.is_empty() { say("page-rules-something") } else { either(what.iter().map(|what| thing(what))) };
     let wish = html! { (things) " " (purposes(&terms)) };
     match rule.who.as_deref() {
-        Some(who) if what.is_empty() && terms.is_empty() => bdi(who),
-        Some(who) => say(msg!("page-rules-when", peer = who, wish)),
+        Some(who) if what.is_empty() && terms.is_empty() => peer(who),
+        Some(who) => say(msg!("page-rules-when", peer = peer(who), wish)),
         None if rule.relationship.is_some() => say("rules-stranger"),
         None => say(msg!("page-rules-whoever", wish)),
     }
@@ -94,10 +94,10 @@ fn name(rule: &RuleJson) -> Markup {
 
 fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
     let line = |rule: &&RuleJson| {
-        let (name, lends, day) = (name(rule), &rule.selectors, rule.last);
+        let (name, lends, day) = (name(rule, bdi), &rule.selectors, rule.last);
         html! {
             div.row {
-                h3.name { (name) }
+                h3.name { (self::name(rule, mentioned)) }
                 form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end"))) {
                     (second_button(with_unseen("page-rules-end", name)))
                 }
@@ -112,7 +112,7 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
             }
             @for waiting in &rule.waiting {
                 @let ask = Url::new("/asks").part(&waiting.ask);
-                (bold_line(say_about("page-rules-waiting", &waiting.peer)))
+                (bold_line(msg!("page-rules-waiting", peer = mentioned(&waiting.peer))))
                 @let decline = say_about("page-rules-waiting-no", &waiting.peer);
                 (context.confirm(ask.clone().word("why"), &[], decline, ask, "page-ask-see"))
             }

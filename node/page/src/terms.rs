@@ -23,7 +23,7 @@ use crate::{
     domain::identity,
     framework::{
         Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Select, Tab, bdi, company_places, go,
-        marked, mention_own, parts::*,
+        marked, mention_own, mentioned, parts::*,
     },
 };
 
@@ -245,7 +245,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     context.screen(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
-        div.top { h1 { (standing(&one)) } p.lead { (locale().day(&one.at)) } }
+        div.top { h1 { (msg!(one.standing(), peer = mentioned(&one.who))) } p.lead { (locale().day(&one.at)) } }
         (numbered(&one.clauses))
         @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
         (machine_lines(one.clauses.iter().collect()))
@@ -307,7 +307,7 @@ async fn question(
     context.question(Tab::Companies, msg!("terms-is-countered-out", peer)).show(html! {
         (back("/terms", "terms-page"))
         div.top {
-            h1 { (about("terms-page-differs")) }
+            h1 { (msg!("terms-page-differs", peer = mentioned(peer), count = changes.len())) }
             @if let Some(ask) = ask {
                 p.lead {
                     @let asked = ask.selectors.iter().map(|one| &one.selector).collect_vec();

@@ -5,7 +5,7 @@ use std::{
     collections::{BTreeSet, HashSet},
 };
 
-use allod_api::{ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
+use allod_api::{ID_PREFIX, ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
 use allod_app::{
     books::books,
     index::with_index,
@@ -92,7 +92,9 @@ fn some(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
 
 /// The payees that the register joins under this company. A name that it does not know may still be a payee's.
 async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<String>> {
-    match Register::find(api, who).await {
+    let found =
+        if who.starts_with(ID_PREFIX) { Register::find_any(api, who).await } else { Register::find(api, who).await };
+    match found {
         Ok(entry) => Ok(books.payees().filter(|name| entry.keys.contains(&mail::key(name))).map(Into::into).collect()),
         Err(failure) if failure.code == Code::NotFound => Ok(books.payees_named(who)),
         Err(failure) => Err(failure),

@@ -98,6 +98,9 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     assert_eq!([said("A-3"), said("A-4")], [(); 2].map(|()| json!(["due", ["account_changed"], false, []])));
     assert_eq!(said("A-5"), json!(["open", ["unconfirmed_sender"], false, []]));
     assert_eq!([ana.items("documents").len(), ana.items("documents --due").len()], [7, 4]);
+    let company = crate::insights::read(&mut enter(&ana), "/companies/OVHcloud");
+    let (own, claimed) = company.split_once("2 documents use this name").expect(&company);
+    assert!(own.contains("A-1") && ["A-2", "A-5"].iter().all(|one| claimed.contains(one) && !own.contains(one)));
     assert_eq!(ana.items("documents --company Belvoir").len(), 2);
     assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
     assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");

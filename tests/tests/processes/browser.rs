@@ -120,7 +120,7 @@ fn the_screens_of_money_and_energy() {
         }
         browser.go(ana.does("open --print")["url"].as_str().unwrap());
         browser.look("today-quiet");
-        for screen in ["insights", "insights/renews", "insights/Ondelle", "insights/energy"] {
+        for screen in ["insights", "contracts", "companies/Ondelle", "insights/energy"] {
             browser.go(&format!("/{screen}"));
             browser.find("table");
             browser.look(&screen.replace('/', "-"));

@@ -93,8 +93,10 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     for (path, text) in [
         ("/insights", "You spent €318.08 in December 2030"),
         ("/insights", "You spent £7.50 in December 2030"),
-        ("/insights/renews", "These 3 cost you about €66.48 a month."),
-        ("/insights/Ondelle", "You’ve paid Ondelle €527.76 since 2029"),
+        ("/contracts", "Your 3 contracts cost you about €66.48 a month."),
+        ("/contracts", "Next to renewSalle Ourcq€390.00 a yearRenews around 1 March"),
+        ("/companies/Ondelle", "ContractsOndelle€23.99 a month"),
+        ("/companies/Ondelle", "You’ve paid Ondelle €527.76 since 2029"),
         ("/data?q=tesco", "£7.50, "),
         ("/insights/energy", "December600 kWh555 kWh"),
         ("/insights/energy", "1 December 2030552 kWh2 December 20303 kWh"),
@@ -109,7 +111,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
 }
 
 #[test]
-fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_payments() {
+fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_payments_and_name() {
     let world = World::new(Engine::Sled);
     let camille = world.person("Camille");
     let mut lines = "Date;Payee;Description;Amount;Currency\n".to_owned();
@@ -120,7 +122,7 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     }
     bring(&world, &camille, "bank.csv", &lines);
     let mut page = enter(&camille);
-    for (path, total) in [("/insights/spend", "€12.00 since 2024"), ("/insights/%20energy", "€13.00 since 2024")] {
+    for (path, total) in [("/companies/spend", "€12.00 since 2024"), ("/companies/energy", "€13.00 since 2024")] {
         let screen = read(&mut page, path);
         assert!(screen.contains(total), "{total}: {screen}");
     }
@@ -129,6 +131,46 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     assert!(car["label"].as_str().unwrap().contains("COTISATION AUTO"), "{car}");
     let screen = read(&mut page, &format!("/payments?contract={}", car["record"].as_str().unwrap()));
     assert!(screen.contains("€246.00") && !screen.contains("HABITATION"), "{screen}");
+
+    let names = |node: &Node| columns(&node.items("insights renews"), &["value", "name"]);
+    assert_eq!(names(&camille), ["41 Auto", "17 Habitation"]);
+    for name in ["Twingo", "Clio", &"x".repeat(61)] {
+        page.submit("/contracts", "/contracts", &format!("contract={}&name={name}", car["record"].as_str().unwrap()));
+    }
+    assert!(read(&mut page, "/contracts").contains("up to 60 characters"));
+    let cancel = "/requests/new?who=Macif&right=cancel";
+    for path in ["/contracts", "/companies/Macif", cancel, &format!("{cancel}&price=41&kind=insurance")] {
+        assert!(read(&mut page, path).contains("Clio"), "{path}");
+    }
+    assert!(camille.types("insights renews").good().said().contains("Macif (Clio)"));
+    let here = world.place().display();
+    camille.does(&format!("backup {here}/copy"));
+    let mut back = world.nowhere("back");
+    back.types_with(&format!("restore {here}/copy --no-passphrase"), &camille.phrase).good();
+    back.start();
+    assert_eq!(names(&back), ["41 Clio", "17 Habitation"]);
+}
+
+#[test]
+fn a_contract_keeps_its_name_through_years_of_imports_and_new_prices() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("Ana");
+    let mut page = enter(&ana);
+    let contract = || ana.items("insights renews").remove(0);
+    let mut rename = |name: &str| {
+        let form = format!("contract={}&name={name}", contract()["record"].as_str().unwrap());
+        page.submit("/contracts", "/contracts", &form);
+    };
+    for year in 19..=24 {
+        let line = |month| format!("20{year}-{month:02}-05;PRLV SEPA ONDELLE;-{year},99;EUR\n");
+        bring_statement(&world, &ana, &String::from_iter((1..=12).map(line)));
+        if year == 19 {
+            rename("Broadband");
+        }
+        assert_eq!(contract()["name"], "Broadband", "20{year}");
+    }
+    rename("");
+    assert_eq!(contract()["name"], Value::Null);
 }
 
 #[test]
@@ -278,7 +320,7 @@ fn on_four_mondays_today_says_something_new_and_true() {
     assert!(letter.status == 200 && letter.body.contains("Salle Ourcq"), "{letter:?}");
     page.submit("/", &Today::of(&ana).path("Salle Ourcq renews"), "");
     assert!(!Today::of(&ana).lists("Salle Ourcq renews"));
-    assert!(!read(&mut page, "/insights/renews").contains("was expected on 5 February"));
+    assert!(!read(&mut page, "/contracts").contains("was expected on 5 February"));
 
     // After 45 days without a statement, nothing old is passed off as new.
     ana.stop();
@@ -288,5 +330,5 @@ fn on_four_mondays_today_says_something_new_and_true() {
     let today = read(&mut page, "/");
     assert!(today.contains("Allod has no spending data after 26 January"), "{today}");
     assert!(!today.contains("updates this week") && !today.contains("update this week"), "{today}");
-    assert!(read(&mut page, "/insights/renews").contains("was expected on 5 February"));
+    assert!(read(&mut page, "/contracts").contains("was expected on 5 February"));
 }

@@ -95,7 +95,9 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     ana.does(&format!("rights sent {id} --by email --on {}", months_ago(1)));
     assert_eq!(cancelled(&ana), ["19.99"]);
     has(&page.get("/").body, &["after the contract’s end date"]);
-    assert!(!page.get("/insights/SFR").body.contains("Cancel contract"));
+    let company = page.get("/companies/SFR").body;
+    has(&company, &["You gave notice", "Your letters and requests"]);
+    assert!(!company.contains("Cancel contract"));
     ana.does(&format!("rights ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
     assert!(today.contains("You cancelled") && !today.contains("after the contract’s end date"), "{today}");

@@ -366,7 +366,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     shop.awaits("contact/me/city", "alice", "Paris");
     shows("/companies", "to one company");
     alice.does("peers rename shop baker");
-    shows("/", "You lent <mark>your city</mark> to <bdi>baker</bdi>");
+    shows("/", "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>");
     alice.does("set contact/me/city=Lyon");
     shows("/move/sent", "<bdi>baker</bdi> will still have your old address");
     shows("/companies/baker", "<mark>Paris</mark>");

@@ -7,14 +7,9 @@ use allod_core::finance::{days_between, row};
 use allod_formats::import::health::KIND;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
-use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
-use crate::{
-    Messages,
-    locale::{Locale, bdi},
-    plain,
-};
+use crate::{Messages, locale::Locale, plain};
 
 /// Larger figures are left out, so that no sum can overflow.
 const FIGURE_MAX: u32 = 1_000_000;
@@ -142,15 +137,16 @@ pub fn payments_url(contract: &ContractJson) -> Url {
     Url::new("/payments").with("contract", &contract.record)
 }
 
-/// Renders the bank's text that tells a contract from the payee's other contracts, if there are any.
-pub fn hint(contract: &ContractJson) -> Markup {
-    html! { @if let Some(label) = &contract.label { " " span.hint { (bdi(label)) } } }
+/// What tells a contract from the payee's others: its name, or else its price. An only contract needs neither.
+pub fn own_name(locale: &Locale, contract: &ContractJson) -> Option<String> {
+    let by_price = || msg!("contracts-by-price", amount = locale.money(number(&contract.value), &contract.unit));
+    contract.name.clone().or_else(|| contract.label.is_some().then(|| locale.text(by_price())))
 }
 
-/// The payee's name with that text, for the terminal.
-pub fn full_name(contract: &ContractJson) -> String {
-    match &contract.label {
-        Some(label) => plain(&format!("{} ({label})", contract.group)),
+/// The payee's name with the contract's own, such as `Macif (Car)`.
+pub fn full_name(locale: &Locale, contract: &ContractJson) -> String {
+    match own_name(locale, contract) {
+        Some(name) => plain(&format!("{} ({name})", contract.group)),
         None => plain(&contract.group),
     }
 }

@@ -3,8 +3,8 @@
 pub(crate) mod news;
 
 use allod_api::{
-    AcceptDocuments, BillState, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DOCUMENT_KIND,
-    DocumentJson, ListDocuments, PayDocument, ShowDocument, Url, WAITING_DOCUMENT_KIND,
+    AcceptDocuments, BillState, BillWarning, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS,
+    DOCUMENT_KIND, DocumentJson, ListDocuments, PayDocument, ShowDocument, Url, WAITING_DOCUMENT_KIND,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
@@ -13,10 +13,10 @@ use allod_messages::{
 use maud::{Markup, Render, html};
 
 use crate::{
-    computer::{files, places::data_places},
+    computer::files,
     framework::{
-        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab, bdi, company_path, indexed,
-        late, parts::*, record_path, search_form,
+        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab, about_peers, bdi, company_path,
+        indexed, late, parts::*, record_path, search_form,
     },
 };
 
@@ -52,10 +52,9 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
         None => msg!("documents-title", count),
     };
     let consent = if is_waiting { consent(&context, context.paged(&all)).await? } else { Markup::default() };
-    context.screen(Tab::Data, "documents-place").show(html! {
+    context.screen(Tab::Bills, "documents-place").show(html! {
         div.top {
             h1 { (title) }
-            (data_places("/documents"))
             @if all.is_empty() && !is_narrowed {
                 (lead_line("documents-empty"))
                 div.actions {
@@ -84,12 +83,29 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
     })
 }
 
+/// Whether only the document itself says that it is from its company.
+fn is_only_claimed(one: &DocumentJson) -> bool {
+    use BillWarning::{LookAlike, NeverPaid, UnconfirmedSender, UnknownSender};
+    let is_doubt = |warning: &BillWarning| matches!(warning, UnconfirmedSender | UnknownSender | LookAlike | NeverPaid);
+    // A paper that asks for no money gets no warning, whoever sent it.
+    let is_unjudged = !one.is_bill_or_credit() && one.amount.is_none() && !one.confirmed;
+    one.received.is_some() && (is_unjudged || one.warnings.iter().any(is_doubt))
+}
+
+/// The link to a document's company. A sender who only uses a company's name gets none.
+fn company_link(one: &DocumentJson) -> Option<Markup> {
+    let (id, name) = one.company_id.as_ref().zip(one.company.as_ref())?;
+    (!is_only_claimed(one)).then(|| name_link(company_path(id), name))
+}
+
 fn document_list(documents: &[DocumentJson]) -> Markup {
     let locale = locale();
     ledger(documents, |one| {
         let one = Worded::new(one, &locale);
         let day = one.shown("date").or_else(|| Some(locale.day(one.received.as_ref()?)));
-        let from = one.sent_from().or(one.company.as_ref().filter(|_| !one.is_bill_or_credit())).cloned();
+        let company = company_link(&one);
+        let from = one.sent_from().or(one.company.as_ref().filter(|_| !one.is_bill_or_credit() && company.is_none()));
+        let facts = [day.as_ref(), one.reference.as_ref(), from].into_iter().flatten().map(|fact| bdi(fact));
         html! {
             div.row {
                 span.name { (link_to(one.path(), one.heading())) }
@@ -97,9 +113,9 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
             }
             @if one.state != BillState::None || !one.warnings.is_empty() { p { (one.line()) } }
             p.small.soft {
-                @for (place, fact) in [day, one.reference.clone(), from].iter().flatten().enumerate() {
+                @for (place, fact) in company.into_iter().chain(facts).enumerate() {
                     @if place > 0 { " · " }
-                    (bdi(fact))
+                    (fact)
                 }
             }
         }
@@ -116,7 +132,7 @@ async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Mark
         section.part {
             p {
                 (say("documents-waiting-why")) " "
-                @if !holders.is_empty() { (locale().about_all("documents-waiting-who", &holders)) }
+                @if !holders.is_empty() { (about_peers("documents-waiting-who", &holders)) }
             }
             (context.confirm("/documents", &ids, "documents-accept", "/documents", "documents-accept-not"))
         }
@@ -138,7 +154,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
     let locale = locale();
     let one = Worded::new(one, &locale);
     let is_shown = |name: &&str| *name != "payable" || one.payable != one.amount;
-    context.screen(Tab::Data, allod_messages::plain(&one.title)).show(html! {
+    context.screen(Tab::Bills, allod_messages::plain(&one.title)).show(html! {
         (back("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
@@ -153,8 +169,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
                     @if let Some(value) = one.shown(name) { (row(name, bdi(&value))) }
                 }
                 @if let Some(company) = &one.company {
-                    @let link = one.company_id.as_ref().map(|id| name_link(company_path(id), company));
-                    (row("company", link.unwrap_or_else(|| bdi(company))))
+                    (row("company", company_link(&one).unwrap_or_else(|| bdi(company))))
                 }
                 @if let Some(sender) = one.sent_from() { (row("sender", bdi(sender))) }
                 @if let Some(at) = &one.received { (row("received", locale.day(at))) }
@@ -306,15 +321,25 @@ async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult
     Ok(context.done(one.path(), said))
 }
 
-/// Renders the newest documents of the company with this id, if it has any.
+/// Renders the due and the newest documents of the company with this id. Those that only use its name stand apart, so
+/// that a stranger can neither pass for it nor push its bills out of sight.
 pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageError> {
-    let all = context.items_if_any(ListDocuments::new().company(id)).await?;
+    let mut all = context.items_if_any(ListDocuments::new().company(id)).await?;
+    all.sort_by_key(|one| (is_only_claimed(one), one.state != BillState::Due));
+    let (own, claimed) = all.split_at(all.partition_point(|one| !is_only_claimed(one)));
+    let first = |part: &[DocumentJson]| document_list(&part[..part.len().min(OF_COMPANY_SHOWN)]);
     Ok(html! {
         @if !all.is_empty() {
             section.part #documents {
                 (subheading("documents-of-company"))
-                (document_list(&all[..all.len().min(OF_COMPANY_SHOWN)]))
-                @if all.len() > OF_COMPANY_SHOWN {
+                (first(own))
+                @if !claimed.is_empty() {
+                    details open[own.is_empty()] {
+                        (summary_line(msg!("company-page-unconfirmed", count = claimed.len())))
+                        div.opened { (first(claimed)) }
+                    }
+                }
+                @if own.len().max(claimed.len()) > OF_COMPANY_SHOWN {
                     @let more = Url::new("/documents").with("company", id);
                     (link_line(more, msg!("documents-all-of-company", count = all.len())))
                 }

@@ -4,6 +4,9 @@ pub(crate) mod choices;
 pub(crate) mod correct;
 mod holdings;
 pub(crate) mod newsletters;
+mod offers;
+pub(crate) mod one;
+mod paid;
 pub(crate) mod same;
 mod suggestions;
 mod unknown;
@@ -21,9 +24,9 @@ use allod_messages::things::{is_mine, selector_label, yours};
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
-use self::{holdings::holdings, suggestions::suggestions};
+use self::suggestions::suggestions;
 use crate::{
-    computer::{bills, places::back_to_companies},
+    computer::places::back_to_companies,
     framework::{
         FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, company,
         company_path, go, marked, parts::*, time,
@@ -35,7 +38,7 @@ const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post("/correct", correct::one, correct::save)
+        .post("/correct", correct::save)
         .get_post("/correct/unknown", unknown::ask, unknown::save)
         .get_post("/corrections", correct::all, correct::undo)
         .post("/companies/{peer}/note", add_note)
@@ -222,104 +225,6 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Page
     context.call(ShowCompany::new(name)).await
 }
 
-/// The page of a company without Allod.
-pub async fn one(context: &PageContext, name: &str) -> PageResult {
-    let (bills, mut requests) = (bills::of_company(context, name).await?, open_requests(context).await?);
-    let one = match context.try_call(ShowCompany::new(name)).await {
-        Ok(one) => one,
-        Err(error) => return choices::which(context, &error, company_path).await,
-    };
-    if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
-        return Ok(go(company_path(peer)));
-    }
-    let (who, name) = (&one.who, &one.who.company);
-    requests.retain(|request| went_to(request, &one));
-    let sure = sure_count(&one);
-    let is_typed = one.known_by == [KnownBy::Typed];
-    let title = match sure {
-        0 if one.shop => "page-register-one-shop",
-        0 => "page-register-one-unknown",
-        _ if is_typed => "page-register-one-noted",
-        _ => "page-register-one",
-    };
-    let new = Url::new("/requests/new").with("who", &who.handle);
-    context.screen(Tab::Companies, name).show(html! {
-        (back_to_companies())
-        div.top {
-            h1 { (msg!(title, name, count = sure, more = one.holds.len() - sure)) }
-            (lead_line(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" }))
-            (payments_link(&one))
-            (same::namesakes(&one))
-        }
-        (holdings(context, &one).await?)
-        (bills)
-        section.part {
-            h2 { (msg!("page-register-write", name)) }
-            ul.ledger {
-                @for request in &requests {
-                    li {
-                        div.row {
-                            a href={ "/requests/" (request.request) } {
-                                (say(format!("right-{}", request.right.word())))
-                            }
-                            span.end.until { (due(request)) }
-                        }
-                    }
-                }
-                @let is_new = |right: &&str| requests.iter().all(|open| open.right.word() != *right);
-                @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
-                    li {
-                        (link_to(new.clone().with("right", right), say(format!("page-register-{right}"))))
-                        (soft(say(format!("page-register-{right}-how"))))
-                    }
-                }
-                li { (link_to(new, "page-register-other")) }
-            }
-        }
-        (newsletters::section(context, &one).await?)
-        (choices::recipient(context, who))
-        (correct::section(context, &one))
-        (same::section(context, &one))
-        details {
-            (summary_line("page-register-not-mine"))
-            (context.opened_form(format!("{}/remove", company_path(&who.handle)), html! {
-                (paragraph(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" }))
-                (second_submit("page-register-remove"))
-            }))
-        }
-    })
-}
-
-/// Renders the links to what the user paid a company, and to the salaries that it paid.
-fn payments_link(one: &CompanyJson) -> Markup {
-    let Some(paid) = &one.bank else { return Markup::default() };
-    let payments = Url::new("/payments").with("company", &one.who.id);
-    html! {
-        p.actions {
-            @if paid.payments > 0 {
-                (link_to(&payments, msg!("payments-of-company", count = paid.payments)))
-            }
-            @if paid.salaries > 0 {
-                (link_to(payments.with("category", "income"), msg!("payments-see-income", name = &one.who.company)))
-            }
-        }
-    }
-}
-
-/// What a connected company has besides its loans.
-pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    let mut one = one.clone();
-    one.holds.retain(|hold| hold.by != KnownBy::Peer);
-    let payments = payments_link(&one);
-    if one.holds.is_empty() {
-        return Ok(payments);
-    }
-    Ok(html! {
-        section.part { (subheading("page-register-besides")) (holdings(context, &one).await?) (payments) }
-        (newsletters::section(context, &one).await?)
-    })
-}
-
 async fn add_note(context: PageContext, name: String, sent: FormData) -> PageResult {
     let Some(what) = sent.some("what") else { return Ok(go(company_path(&name))) };
     let note = NoteCompany::new(&name, [what]).not(sent.one("not") == "true").since(sent.some("since"));
@@ -349,7 +254,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         // If no older company is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
             let title = msg!("page-found-companies", count = all.len());
-            let line = html! { (some_names(all.iter().map(|one| &one.who.company))) "." };
+            let line = html! { (some_of(all.iter().map(link))) "." };
             return Ok(vec![Item::new(Rank::Figure, title, "/companies/found", line).cause(all.len())]);
         }
         [one] => {
@@ -364,6 +269,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 /// The user's requests that no company has answered yet.
 pub async fn open_requests(context: &PageContext) -> Result<Vec<RequestJson>, PageError> {
     let mut all = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
-    all.retain(|request| request.state.is_running() || request.state == RequestState::Overdue);
+    all.retain(is_open);
     Ok(all)
+}
+
+fn is_open(request: &RequestJson) -> bool {
+    request.state.is_running() || request.state == RequestState::Overdue
 }

@@ -12,7 +12,8 @@ use allod_formats::payee::{
 use allod_messages::{Message, corrections::category_name};
 use maud::{Markup, html};
 
-use crate::framework::{Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*};
+use super::places::payee_link;
+use crate::framework::{Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*, payee_page};
 
 /// The screen that asks about the largest unknown payees.
 pub const UNKNOWN_PATH: &str = "/correct/unknown";
@@ -48,9 +49,9 @@ impl Forms for Reader {
     }
 }
 
-/// The screen with all corrections of one payee. `back` is where the user came from.
-pub fn correct_path(payee: &str, back: &str) -> String {
-    Url::new("/correct").with("payee", payee).with("back", back).as_str().to_owned()
+/// The corrections on a payee's page.
+pub fn correct_path(payee: &str) -> String {
+    payee_page(payee) + "#correct"
 }
 
 /// The screen that merges the company with this id into another.
@@ -59,8 +60,8 @@ pub fn same_path(id: &str) -> String {
 }
 
 /// Renders "Correct" as a link to the corrections of a payee.
-pub fn correct_link(payee: &str, back: &str) -> Markup {
-    link_to(correct_path(payee, back), with_unseen("corrections-link", bdi(payee)))
+pub fn correct_link(payee: &str) -> Markup {
+    link_to(correct_path(payee), with_unseen("corrections-link", bdi(payee)))
 }
 
 /// Renders a form that corrects a payee with `controls`, and then returns to `back`.
@@ -177,7 +178,7 @@ pub fn unknown_title(unknown: &UnknownPayeesJson) -> Message {
 
 fn unknown_line(unknown: &UnknownPayeesJson) -> Markup {
     html! {
-        (some_names(unknown.items.iter().map(|one| &one.payee))) ". "
+        (some_of(unknown.items.iter().map(|one| payee_link(&one.payee)))) ". "
         (msg!("corrections-unknown-share", share = unknown.share, count = unknown.items.len()))
     }
 }

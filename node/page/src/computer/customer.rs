@@ -62,10 +62,7 @@ pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Opt
         return Ok(None);
     }
     let peer = context.call_or_none(ShowPeer::new(name)).await?;
-    Ok(peer.filter(|peer| peer.kind.is(NodeKind::Person)).map(|peer| {
-        context.said.iter().for_each(|said| context.say_next(said.clone()));
-        go(customer_path(&peer.id))
-    }))
+    Ok(peer.filter(|peer| peer.kind.is(NodeKind::Person)).map(|peer| context.forward(customer_path(&peer.id))))
 }
 
 /// The button that sent a form which reaches many customers.

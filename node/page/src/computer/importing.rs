@@ -26,8 +26,8 @@ use serde_json::Value;
 use crate::{
     computer::{collect, mailboxes, places::data_places},
     framework::{
-        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, bdi, get, go, is_refusal, locked, marked,
-        parts::*,
+        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, about_peers, bdi, get, go, is_refusal, locked,
+        marked, parts::*,
     },
     server::Upload,
 };
@@ -306,7 +306,7 @@ async fn held(context: PageContext) -> PageResult {
     let peers = all.iter().flat_map(|held| &held.peers).copied().sorted().dedup().collect_vec();
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
-        (heading(locale().about_all("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
+        (heading(about_peers("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
         (context.form("/import/held", html! {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {

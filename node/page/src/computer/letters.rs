@@ -177,7 +177,11 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     };
     context.screen(Tab::Companies, &title).response(html! {
         (back("/requests", "page-requests"))
-        div.top { h1 { (title) } p.lead { (wording::subject(view, lang)) } }
+        div.top {
+            h1 { (title) }
+            @let company = name_link(crate::rights::company_of(view), &proceeding.who);
+            p.lead { (company) " · " (wording::subject(view, lang)) }
+        }
         (mail::mishap(context, view))
         @if let Some(own) = proceeding.lost_reply() {
             div.note.bad {

@@ -19,10 +19,12 @@ use maud::{Markup, Render, html};
 
 use self::table::{ROWS, table};
 use crate::{
-    computer::{corrections::correct_link, insights::amounts::unsigned_list, places::payee_path},
-    framework::{
-        Field, PageContext, PageError, PageResult, Routes, Select, Tab, charges_path, indexed, late, parts::*,
+    computer::{
+        corrections::correct_link,
+        insights::amounts::unsigned_list,
+        places::{payee_link, payee_path},
     },
+    framework::{Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, late, parts::*},
 };
 
 /// The parts of the address that choose payments, besides the days.
@@ -61,7 +63,7 @@ async fn payments(context: PageContext) -> PageResult {
                 p.lead {
                     @if let Some(category) = category { b { (group_name(&locale(), category)) } }
                     @if category.is_some() && !payees.is_empty() { " · " }
-                    span.yours { (some_names(payees)) }
+                    span.yours { (some_of(payees.iter().map(|payee| payee_link(payee)))) }
                 }
             }
             @if query.has("contract") && !found.items.is_empty() {
@@ -76,7 +78,7 @@ async fn payments(context: PageContext) -> PageResult {
                 (footnote(explanation))
             }
         }
-        @if let [payee] = &payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
+        @if let [payee] = &payees[..] { (about(payee, category, !found.items.is_empty())) }
         (choice(&context, found.items.is_empty()))
     })
 }
@@ -113,16 +115,14 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
 }
 
 /// Renders what else there is about one payee.
-fn about(context: &PageContext, payee: &str, category: Option<&str>, has_any: bool) -> Markup {
+fn about(payee: &str, category: Option<&str>, has_any: bool) -> Markup {
     let income = payee_path(payee).with("category", INCOME);
     html! {
         p.actions {
-            @if has_any && category.is_none_or(|category| Flow::of(category) == Flow::Spending) {
-                (link_to(charges_path(payee), "page-register-charges"))
-            } @else if category.is_none() {
+            @if !has_any && category.is_none() {
                 (link_to(income, msg!("payments-see-income", name = payee)))
             }
-            (correct_link(payee, &context.here.to_string()))
+            (correct_link(payee))
         }
     }
 }

@@ -3,10 +3,17 @@
 use allod_api::Url;
 use maud::Markup;
 
-use crate::framework::{PageContext, PageError, Tab, frame::TabLink, go, local, parts::*};
+use crate::framework::{PageContext, PageError, Tab, frame::TabLink, go, local, parts::*, payee_page};
 
-pub const OF_A_PERSON: &[TabLink] =
-    &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, (Tab::Buy, "/buy", "page-place-buy"), Tab::SETTINGS];
+pub const OF_A_PERSON: &[TabLink] = &[
+    Tab::TODAY,
+    (Tab::Contracts, "/contracts", "contracts-place"),
+    (Tab::Bills, "/documents", "documents-place"),
+    Tab::COMPANIES,
+    Tab::DATA,
+    (Tab::Buy, "/buy", "page-place-buy"),
+    Tab::SETTINGS,
+];
 
 pub const OF_A_COMPANY: &[TabLink] = &[
     Tab::TODAY,
@@ -17,9 +24,8 @@ pub const OF_A_COMPANY: &[TabLink] = &[
     Tab::SETTINGS,
 ];
 
-const DATA_PLACES: [(&str, &str); 5] = [
+const DATA_PLACES: [(&str, &str); 4] = [
     ("/data", "page-data-records"),
-    ("/documents", "documents-place"),
     ("/answers", "answers-place"),
     ("/insights", "insights-place"),
     ("/import", "page-data-import"),
@@ -40,6 +46,11 @@ pub fn for_a_company(context: &PageContext, instead: &str) -> Result<(), PageErr
 
 pub fn back_to_companies() -> Markup {
     back("/companies", "page-place-companies")
+}
+
+/// A name from a bank statement, as a link to its company's page.
+pub fn payee_link(payee: &str) -> Markup {
+    name_link(payee_page(payee), payee)
 }
 
 /// The payments to one payee.

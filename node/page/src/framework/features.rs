@@ -1,6 +1,6 @@
 //! The places where a device adds its own features to the screens that all devices share.
 
-use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, SortedRecordJson};
+use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, RequestJson, SortedRecordJson};
 use allod_protocol::model::time::Timestamp;
 use futures::future::BoxFuture;
 use maud::Markup;
@@ -111,11 +111,14 @@ pub struct OtherCompanies {
     pub last: Markup,
 }
 
-/// The added parts of a connected company's screen.
+/// The added parts of a company's screen.
 #[derive(Default)]
 pub struct CompanySections {
     pub notes: Markup,
+    pub above_loans: Markup,
     pub below_loans: Markup,
+    /// The requests to it, also by letter and to the peers that were merged with it.
+    pub requests: Vec<RequestJson>,
     pub below_requests: Markup,
     pub below_events: Markup,
 }

@@ -22,10 +22,15 @@ use super::{
     shards::{AWAY, leading_to},
 };
 
+/// How many tabs fit at the bottom of a narrow screen. The stylesheet shows one more at the top.
+const TABS_AT_THE_THUMB: usize = 6;
+
 /// The tabs of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
     Today,
+    Contracts,
+    Bills,
     Data,
     /// On a company's page, this stands for Customers or Requests.
     Companies,
@@ -105,15 +110,19 @@ impl Screen<'_> {
             Tab::Companies => Tab::Customers,
             tab => tab,
         };
+        let tabs = context.page.features().tabs(context.is_company());
         let body = html! {
             header.rail {
                 a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
                 nav.places aria-label=(say_text("page-places")) {
                     ul {
-                        @for &(tab, path, id) in context.page.features().tabs(context.is_company()) {
+                        @for &(tab, path, id) in tabs {
                             li { (nav_link(path, tab == current, say(id))) }
                         }
                     }
+                }
+                @if let Some(&(tab, path, id)) = tabs.get(TABS_AT_THE_THUMB) {
+                    span.spare { (nav_link(path, tab == current, say(id))) }
                 }
                 @if !context.page.host().is_of_shard() { (context.post_button("lock", "plain", "/lock", "page-lock")) }
             }
@@ -151,6 +160,12 @@ impl PageContext {
     /// Redirects to a screen that begins with this sentence.
     pub fn tell(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
         self.say_next(said);
+        go(path)
+    }
+
+    /// Redirects to the same screen under another address, and takes along what this one would have begun with.
+    pub fn forward(&self, path: impl AsRef<str>) -> Response {
+        self.said.iter().for_each(|said| self.say_next(said.clone()));
         go(path)
     }
 
@@ -267,6 +282,16 @@ pub fn tally(count: usize) -> Markup {
 /// A company's name as a link to its page.
 pub fn company(peer: &str) -> Markup {
     name_link(company_path(peer), peer)
+}
+
+/// A peer's name within a sentence. It is a link only for a person, since a name does not tell a customer's shard.
+pub fn mentioned(peer: &str) -> Markup {
+    if locale().for_company { bdi(peer) } else { company(peer) }
+}
+
+/// A sentence that mentions several peers.
+pub fn about_peers(id: &str, peers: &[&str]) -> Markup {
+    say(msg!(id, peers = some_of(peers.iter().map(|peer| mentioned(peer))), count = peers.len()))
 }
 
 /// The link back to a company's page.

@@ -16,7 +16,7 @@ use super::{
     context::PageContext,
     form::search_form,
     form_data::FormData,
-    frame::{PageError, PageResult, Tab, back_to_company},
+    frame::{PageError, PageResult, Tab, back_to_company, mentioned},
     overview::LATEST,
     paging::LINES,
     parts::*,
@@ -64,7 +64,7 @@ impl Use {
             false => "page-happened-used-since",
         };
         html! {
-            (msg!(id, peer, things, count = 1_u64, day = since.0))
+            (msg!(id, peer = mentioned(peer), things, count = 1_u64, day = since.0))
             @if !self.kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&self.kept))) }
         }
     }
@@ -126,7 +126,7 @@ async fn name_download(context: &PageContext, event: &mut Event, uses: &mut Uses
     let downloaded = uses[peer].iter().filter(|one| one.downloaded && one.at == event.at);
     let paths = Vec::from_iter(downloaded.map(|one| one.path.clone()));
     if !paths.is_empty() {
-        event.said = say(msg!("page-happened-downloaded", peer, things = mention(&paths)));
+        event.said = say(msg!("page-happened-downloaded", peer = mentioned(peer), things = mention(&paths)));
         (used.selectors, used.is_download) = (paths, true);
     }
     Ok(())
@@ -203,7 +203,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         .max(1);
     let (peer, kept) = (&entry.peer, listed("kept"));
     let said = html! {
-        (msg!(id, peer, things, purpose, count, text = fact("text")))
+        (msg!(id, peer = mentioned(peer), things, purpose, count, text = fact("text")))
         @if is_use && !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
     };
     let used = (is_use && id != "page-happened-kept").then(|| Use {

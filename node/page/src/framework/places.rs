@@ -1,6 +1,6 @@
 //! The addresses of screens that many others link to, and the tabs between them.
 
-use allod_api::Url;
+use allod_api::{Url, addressee};
 use allod_messages::things::parts;
 use maud::{Markup, html};
 
@@ -44,7 +44,7 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
             "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
             ..,
         ]
-        | ["documents", ..]
+        | ["documents" | "contracts", ..]
         | ["first", "details"] => "/",
         _ => return None,
     })
@@ -70,23 +70,20 @@ pub fn record_path(record: &str) -> String {
     Url::new("/data").part(kind).part(id).as_str().to_owned()
 }
 
-/// The page of a company.
+/// The page of a company, by a peer's name or by an id or handle of the register.
+///
+/// A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading space, which no name
+/// has and which `route` removes again.
 #[must_use]
 pub fn company_path(peer: &str) -> String {
-    named_path("/companies", peer, &["find", "found", "search", "add"])
+    let space = if matches!(peer, "." | ".." | "find" | "found" | "search" | "add") { " " } else { "" };
+    Url::new("/companies").part(&format!("{space}{peer}")).as_str().to_owned()
 }
 
-/// The page of what one payee charged.
+/// The page of the company that a bank statement names. It goes by the id, so a peer with that name is never meant.
 #[must_use]
-pub fn charges_path(payee: &str) -> String {
-    named_path("/insights", payee, &["renews", "energy"])
-}
-
-/// A browser treats `.` and `..` as path steps, and a few names are `screens`. These get a leading space, which no
-/// name has and which `route` removes again.
-fn named_path(below: &str, name: &str, screens: &[&str]) -> String {
-    let space = if matches!(name, "." | "..") || screens.contains(&name) { " " } else { "" };
-    Url::new(below).part(&format!("{space}{name}")).as_str().to_owned()
+pub fn payee_page(payee: &str) -> String {
+    company_path(&addressee("", payee))
 }
 
 /// Renders the navigation within one tab.

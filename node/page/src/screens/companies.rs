@@ -136,7 +136,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         return Ok(nothing_there(context).await);
     };
     if peer.peer != name {
-        return Ok(go(company_path(&peer.peer)));
+        return Ok(context.forward(company_path(&peer.peer)));
     }
     let added = context.page.features().company_sections(&context, &peer).await?;
     let is_company = peer.kind.is(NodeKind::Vendor);
@@ -151,7 +151,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     used.retain(|used| used.direction == GrantDirection::Given && (used.count > 0 || is_lent(used)));
     let may_ask = is_company && !context.is_company();
     let requests = if may_ask {
-        super::lending::requests(&context, &peer).await?
+        super::lending::requests(&context, &peer, added.requests).await?
     } else {
         html! {}
     };
@@ -191,8 +191,10 @@ async fn one(context: PageContext, name: String) -> PageResult {
             }
         }
         @if !asks.is_empty() { (needs(&asks)) }
+        (added.above_loans)
         @if count > 0 {
             section.part {
+                @if !added.above_loans.0.is_empty() { (subheading("company-page-has")) }
                 (values_list(&name, &values, &used))
                 (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
             }

@@ -12,8 +12,8 @@ use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, covers, go, is_refusal, parts::*,
-    record_path,
+    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, about_peers, covers, go,
+    is_refusal, parts::*, record_path,
 };
 
 pub fn routes() -> Routes {
@@ -81,7 +81,7 @@ fn dates_read(fields: &[(String, &str)]) -> Markup {
 fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let sentence = |state: Delivery, id| {
         let told = Vec::from_iter(answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()));
-        html! { @if !told.is_empty() { " " (locale().about_all(id, &told)) } }
+        html! { @if !told.is_empty() { " " (about_peers(id, &told)) } }
     };
     html! {
         (succeeded("page-saved"))
@@ -213,7 +213,7 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
             (term_item("page-remove-gone"))
             (context.section(Section::Removal).await?)
             @if context.is_company() { (term_item("page-remove-customers")) }
-            @if !holders.is_empty() { (term_item(locale().about_all("page-remove-told", &holders))) }
+            @if !holders.is_empty() { (term_item(about_peers("page-remove-told", &holders))) }
         }
         (context.confirm("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
     })

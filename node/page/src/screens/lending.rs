@@ -2,7 +2,7 @@
 //!
 //! The purpose is chosen first, because the terms depend on it and the user must see them before lending.
 
-use allod_api::{Lend, PeerJson, RequestState, ShowDealings, ShowLoanTerms, TermsState, Url};
+use allod_api::{Lend, PeerJson, RequestJson, ShowDealings, ShowLoanTerms, TermsState, Url};
 use allod_messages::{
     rights,
     things::{ME, Thing, of_fields, purpose, selectors_of, shortened},
@@ -34,22 +34,22 @@ pub fn path(id: &str) -> String {
 }
 
 /// The part of a company's screen with the person's requests to it, and links to the usual new ones.
-pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
-    const SHOWN: usize = 5;
-    let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let ours = dealings.requests.iter().filter(|one| one.is_ours());
+pub async fn requests(context: &PageContext, peer: &PeerJson, mut all: Vec<RequestJson>) -> Result<Markup, PageError> {
+    // A phone has no register, and knows only the requests to this peer.
+    if all.is_empty() {
+        all = context.call(ShowDealings::new(&peer.id)).await?.requests;
+        all.retain(RequestJson::is_ours);
+    }
     Ok(html! {
         section.part #requests {
+            (crate::rights::sent(&all))
             h2 { (say_about("page-lend-requests", &peer.peer)) }
-            (ledger(ours.take(SHOWN), |request| html! {
-                (link_to(rights::path(&request.request), say(request.right.message("right"))))
-                p.late[request.state == RequestState::Overdue] { (bdi(&rights::standing(&locale(), request))) }
-            }))
             div.actions {
                 (second_button_to(request_path(&peer.id, "access"), "page-lend-see"))
                 (second_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
                 (second_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
             }
+            (link_line(Url::new("/requests/new").with("who", &peer.id), "page-register-other"))
         }
     })
 }

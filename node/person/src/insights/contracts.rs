@@ -1,8 +1,8 @@
-//! Describes the contracts that the payments show, with their cancellations.
+//! Describes the contracts that the payments show, with their names and cancellations.
 
 use std::collections::HashMap;
 
-use allod_api::{CancelledJson, ContractJson, LateDebitJson, PAYMENT_PREFIX};
+use allod_api::{CancelledJson, ContractJson, LateDebitJson};
 use allod_app::{
     index::with_index,
     server::{Api, Reply},
@@ -14,11 +14,13 @@ use allod_core::{
 use allod_messages::insights::{contract_json, figures::label, written};
 use itertools::Itertools;
 
+use super::names;
 use crate::{buying::switches, letters::cancellations::Cancellation};
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
-    let mut labels = labels(api, books).await?;
+    let (mut labels, mut given) = (labels(api, books).await?, names::given(api, books).await?);
+    let mut guessed = guessed_names(books, &labels);
     let all = Cancellation::all(api, books).await?;
     let replacing = switches::replacing(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {
@@ -33,14 +35,15 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
             currency: paid.currency.to_string(),
         }),
     };
-    let marked = |contract: &Contract| ContractJson {
+    let marked = |(place, contract): (usize, &Contract)| ContractJson {
         record: last_record(books, contract).to_owned(),
-        label: labels.remove(last_record(books, contract)).filter(|label| !label.is_empty()),
+        label: labels.remove(&place).map(|[last, _]| last).filter(|label| !label.is_empty()),
+        name: given.remove(&place).or_else(|| guessed.remove(&place)),
         cancelled: all.iter().find(|one| one.ends(contract)).map(described),
         replaced_by: replacing.get(last_record(books, contract)).cloned(),
         ..contract_json(contract)
     };
-    Ok((books.contracts.iter().map(marked).collect(), all.iter().map(described).collect()))
+    Ok((books.contracts.iter().enumerate().map(marked).collect(), all.iter().map(described).collect()))
 }
 
 /// The id of a contract's last payment.
@@ -48,18 +51,39 @@ fn last_record<'b>(books: &'b Books, contract: &Contract) -> &'b str {
     contract.payments.last().and_then(|place| books.payments.get(*place)).map_or("", |payment| &*payment.record)
 }
 
-/// The bank's texts of the contracts whose payee has several, by the id of their last payment.
-async fn labels(api: &Api, books: &Books) -> Reply<HashMap<String, String>> {
+/// The bank's texts of a contract's last payment and of the one before, by the contract's place in the books.
+type Labels = HashMap<usize, [String; 2]>;
+
+/// The labels of the contracts whose payee has several.
+async fn labels(api: &Api, books: &Books) -> Reply<Labels> {
     let counts = books.contracts.iter().counts_by(|contract| &contract.key);
-    let ambiguous = books.contracts.iter().filter(|contract| counts[&contract.key] > 1);
-    let ids: Vec<_> = ambiguous.map(|contract| last_record(books, contract).to_owned()).collect();
-    if ids.is_empty() {
+    let mut records = Vec::new();
+    for (place, contract) in books.contracts.iter().enumerate() {
+        if let [.., before, last] = contract.payments[..]
+            && counts[&contract.key] > 1
+        {
+            records.push((place, [last, before].map(|at| books.payments[at].path())));
+        }
+    }
+    if records.is_empty() {
         return Ok(HashMap::new());
     }
     with_index(api, move |index| {
-        ids.iter().map(|id| (id.clone(), label_of(index, &format!("{PAYMENT_PREFIX}{id}")))).collect()
+        records.iter().map(|(place, pair)| (*place, pair.each_ref().map(|record| label_of(index, record)))).collect()
     })
     .await
+}
+
+/// Names each of those contracts by the words that neither its payee's name nor the payee's other contracts have.
+fn guessed_names(books: &Books, labels: &Labels) -> HashMap<usize, String> {
+    let mut guessed = HashMap::new();
+    for (payee, all) in labels.iter().into_group_map_by(|(place, _)| &books.contracts[**place].name) {
+        let counts = all.iter().map(|(_, [last, _])| last).chain([payee]).flat_map(|text| names::words(text)).counts();
+        for (place, pair) in all {
+            guessed.extend(names::guess(pair, |word| counts[word] == 1).map(|name| (*place, name)));
+        }
+    }
+    guessed
 }
 
 /// The bank's label of the payment in this record.

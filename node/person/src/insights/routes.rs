@@ -4,7 +4,7 @@ use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
     AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
-    ShowInsights, SumGroup, SumJson, SumPeriod,
+    NameContract, ShowInsights, SumGroup, SumJson, SumPeriod,
 };
 use allod_app::{
     books::books,
@@ -23,10 +23,10 @@ use allod_messages::insights::written;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{contracts, health};
+use super::{contracts, health, names};
 
 pub fn routes() -> Routes {
-    routes!("insights", [insights_sums, insights_contracts, insights_overview])
+    routes!("insights", [insights_sums, insights_contracts, insights_name, insights_overview])
 }
 
 /// A sum of payments, with its period cut to the days that were asked for.
@@ -106,6 +106,12 @@ fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, s
 
 async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
     Ok(Items::all(contracts::read(&api, &*books(&api).await?).await?.0))
+}
+
+async fn insights_name(api: Api, NameContract { id, name }: NameContract) -> Reply<ContractJson> {
+    let books = books(&api).await?;
+    let place = names::give(&api, &books, &id, &name).await?;
+    Ok(contracts::read(&api, &books).await?.0.swap_remove(place))
 }
 
 fn compared(usage: &Usage) -> Option<MeterJson> {

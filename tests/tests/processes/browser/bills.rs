@@ -51,7 +51,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.look("bill-paid");
 
     browser.go("/data");
-    step("nav.local a[href='/documents']", "2 bills and documents");
+    step("nav.places a[href='/documents']", "2 bills and documents");
     browser.look("bills");
     browser.fill("input[type=search]", "f-204");
     step("form.search button", "One document with");

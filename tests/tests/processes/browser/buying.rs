@@ -113,7 +113,7 @@ impl Visit {
         let browser = &self.browser;
         browser.go("/buy");
         browser.look("buy-empty");
-        browser.go("/insights");
+        browser.go("/contracts");
         browser.find("a[href^='/buy/new']");
         browser.go("/");
         browser.awaits(".needs", "Ondelle");

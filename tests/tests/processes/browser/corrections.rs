@@ -43,11 +43,13 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         browser.look("payment-corrected");
         step("#said button", said("undone", "annulée"));
 
-        browser.follow("a[href^='/correct?']");
-        browser.fill("#name", "Club Zoé");
-        step("#name + button", said("is now called Club Zoé", "s’appelle désormais Club Zoé"));
+        browser.follow("a[href$='#correct']");
+        browser.fill("#called", "Club Zoé");
+        step("#called + button", said("is now called Club Zoé", "s’appelle désormais Club Zoé"));
         step("button[name=contract]", said("Club Zoé isn’t a contract", "n’est pas un contrat"));
-        step("button[name=company]", said("removed from your list", "n’est plus sur votre liste"));
+        browser.click("#remove summary");
+        step("#remove button", said("removed from your list", "n’est plus sur votre liste"));
+        browser.go("/companies/company%2Fzorval");
         browser.look("correct");
         step("button[name=company]", said("is on your list", "est sur votre liste"));
 

@@ -104,9 +104,9 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     browser.find("#said");
     let is_guess = browser.run("return document.querySelector('tbody tr:nth-child(2) .guess') !== null");
     assert_eq!(is_guess, false, "it is no guess any more");
-    browser.follow("tbody th a");
+    browser.follow("tbody th a.hint");
     browser.find(".record");
-    browser.go("/insights/Darty");
+    browser.go("/companies/Darty");
     assert_eq!(browser.run(EACH_FIGURE)[1], serde_json::json!([]));
     browser.go("/data/transaction");
     assert!(browser.texts("tbody th a").contains(&"Ondelle".to_owned()));

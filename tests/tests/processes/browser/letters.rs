@@ -65,7 +65,7 @@ fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
         browser.look(name);
     };
     browser.go(&link);
-    go("/insights/SFR");
+    go("/companies/SFR");
     step("a[href*=cancel]", "What kind of contract", "cancel-kind");
     step("main button", "Cancel your contract", "cancel-rule");
     browser.fill("#number", "77-1");
@@ -73,8 +73,8 @@ fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
     step("form.part button", "Your letter to SFR", "cancel-letter");
     step("form.stack button", "ready for you to send", "cancel-send");
     step("[value=sent]", "You asked SFR", "cancel-sent");
-    go("/insights/renews");
-    browser.awaits(".needs", "You cancelled");
+    go("/contracts");
+    browser.awaits("main", "You gave notice");
     browser.look("cancel-renews");
     go("/move");
     browser.awaits("legend", "Your bank");

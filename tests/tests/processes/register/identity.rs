@@ -72,6 +72,30 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
 }
 
 #[test]
+fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
+    let world = World::new(Engine::Sled);
+    let (ana, peer) = (tenant(&world), world.vendor("Ondelle"));
+    pair(&peer, &ana);
+    let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
+    crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
+    ana.does("companies add Ondelle --email dpo@ondelle.example");
+    moves(&world, &ana, "company/ondelle");
+    let (mut page, real) = (page_of(&ana), "/companies/company%2Fondelle");
+    for path in ["/contracts", "/payments", "/insights", "/requests"] {
+        let screen = page.get(path).body;
+        assert!(screen.contains(real) && !screen.contains("/companies/Ondelle"), "{path}: {screen}");
+    }
+    let own = ["€23.99 a month", "€95.96", "Your letters and requests"];
+    has(&page.get(real).body, &own);
+    let namesake = page.get("/companies/Ondelle").body;
+    assert!(own.iter().all(|text| !namesake.contains(text)), "{namesake}");
+
+    ana.does(&format!("companies merge {} company/ondelle --yes", id_of(&ana, "Ondelle")));
+    assert_eq!(page.get(real).status, 303);
+    has(&page.get("/companies/Ondelle").body, &own);
+}
+
+#[test]
 fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let world = World::new(Engine::Sled);
     let (mut ana, shop, here) = (tenant(&world), world.vendor("Perrin"), world.place().display());

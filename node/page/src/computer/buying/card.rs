@@ -14,7 +14,7 @@ use super::{
     parts::{path, seller, title},
     tariff::fits_the_form,
 };
-use crate::framework::{PageContext, bdi, marked, parts::*};
+use crate::framework::{PageContext, bdi, company_path, marked, parts::*};
 
 /// Renders one of the offers `shown`, with the rows that at least one of them fills.
 pub fn card(
@@ -37,7 +37,12 @@ pub fn card(
     html! {
         li.offer {
             div {
-                h2.name { (bdi(seller(offer))) }
+                h2.name {
+                    @match &offer.peer {
+                        Some(peer) => (name_link(company_path(peer), seller(offer))),
+                        None => (bdi(seller(offer))),
+                    }
+                }
                 @if offer.name != offer.from && offer.name != seller(offer) { p { (quoted(&offer.name)) } }
             }
             div.tight {

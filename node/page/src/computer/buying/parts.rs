@@ -11,7 +11,7 @@ use maud::{Markup, html};
 
 use crate::{
     computer::offer_form::{Mistake, select},
-    framework::{Field, FormData, PageContext, PageError, indexed, late, parts::*, texts},
+    framework::{Field, FormData, PageContext, PageError, about_peers, indexed, late, parts::*, texts},
 };
 
 /// The screen of a wish.
@@ -53,7 +53,7 @@ pub fn standing(wish: &WishJson) -> Markup {
             @if wish.chosen().is_none() { (say("wishes-closed")) " " }
             @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", markets)) }
         } @else {
-            @if !wish.sent_to.is_empty() { (locale().about_all("wishes-page-asked", &texts(&wish.sent_to))) " " }
+            @if !wish.sent_to.is_empty() { (about_peers("wishes-page-asked", &texts(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
                 (msg!("wishes-page-public", markets))
             } @else if !wish.waits_for.is_empty() {

@@ -4,15 +4,15 @@ use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights, SwitchStage, Text, WishJson,
 };
 use allod_formats::payee::key;
-use allod_messages::{buying, plain, rights};
+use allod_messages::{buying, insights::figures::full_name, plain, rights};
 use allod_protocol::model::market::Category;
 use itertools::{Itertools, chain};
 use maud::{Markup, html};
 
 use super::parts::{chosen_seller, path};
 use crate::{
-    computer::{insights::amounts::money, offer_form::select},
-    framework::{FormData, PageContext, PageError, PageResult, bdi, company, parts::*},
+    computer::{insights::amounts::money, offer_form::select, places::payee_link},
+    framework::{FormData, PageContext, PageError, PageResult, bdi, parts::*},
     rights::new::request_path,
 };
 
@@ -105,7 +105,7 @@ fn old_contract(old: Option<&OldContractJson>) -> Markup {
     let Some(old) = old else { return Markup::default() };
     let contract = html! {
         @if let Some(price) = &old.price {
-            (company(&old.company)) " (" (money(price, old.currency.as_text())) ")"
+            (payee_link(&old.company)) " (" (money(price, old.currency.as_text())) ")"
         } @else {
             (bdi(&old.company))
         }
@@ -129,10 +129,11 @@ fn correction(
         |name: &str| now != OldContractJson::CURRENT && contracts.iter().any(|one| key(&one.group) == key(name));
     let current = items.iter().find(|offer| offer.current && !is_paid(&offer.from));
     let paid = contracts.iter().sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
+    let named = |one: &ContractJson| format!("{}, {}", full_name(&locale(), one), money(&one.value, &one.unit));
     let options = Vec::from_iter(chain!(
         [(OldContractJson::NONE, say_text("wishes-switch-none"))],
         current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from))),
-        paid.map(|one| (one.record.as_str(), format!("{} ({})", plain(&one.group), money(&one.value, &one.unit)))),
+        paid.map(|one| (one.record.as_str(), named(one))),
     ));
     let form = context.opened_form(
         path(&wish.intent).word("switch"),

@@ -1,23 +1,21 @@
-//! The screen with all corrections of one payee, the list of all corrections, and what their forms do.
+//! The corrections on a company's page, the list of all corrections, and what their forms do.
 
 use std::slice;
 
 use allod_api::{
-    AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX, ListCorrections, RemoveCompany,
-    RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, Text, UndoCorrection,
+    AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX, ListCorrections, RenameCompany,
+    Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, Text, UndoCorrection,
 };
 use allod_messages::{Message, corrections::sentence};
 use axum::response::Response;
 use maud::{Markup, html};
 
-use super::{link, summary};
 use crate::{
     computer::{
-        corrections::{category_controls, category_select, correct_path, credit_controls, form, same_path},
-        insights::amounts::money,
-        places::back_to_companies,
+        corrections::{category_controls, category_select, correct_path, credit_controls, form},
+        places::{back_to_companies, payee_link},
     },
-    framework::{FormData, PageContext, PageError, PageResult, Tab, bdi, company_path, parts::*},
+    framework::{FormData, PageContext, PageError, PageResult, Tab, company_path, parts::*},
 };
 
 /// The screen of this Allod that the query's `back` names, or else `usual`.
@@ -50,13 +48,12 @@ pub(super) fn done_for(context: &PageContext, path: &str, id: &str, one: &Compan
 }
 
 /// Renders one page of corrections, each with its own button to undo it.
-fn correction_list(context: &PageContext, all: &[CorrectionJson]) -> Markup {
-    let here = context.here.to_string();
+fn correction_list(context: &PageContext, all: &[CorrectionJson], then: &str) -> Markup {
     ledger(context.paged(all), |one| {
         html! {
             @let said = sentence(&locale(), one);
             div.row { p { (said) } p.end.until { (locale().day(&one.at)) } }
-            (undo_button(context, slice::from_ref(one), &here, with_unseen("corrections-undo", said)))
+            (undo_button(context, slice::from_ref(one), then, with_unseen("corrections-undo", said)))
         }
     })
 }
@@ -67,8 +64,8 @@ fn category_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
 }
 
 fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let prices = &one.guess.contracts;
-    let Some(paid) = &one.bank else { return html! {} };
+    // A contract with a price has this button in its own row.
+    let Some(paid) = one.bank.as_ref().filter(|_| one.guess.contracts.is_empty()) else { return html! {} };
     let is_said = one
         .corrections
         .iter()
@@ -78,48 +75,24 @@ fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
         true => ("corrections-contract-guessed", "no", "corrections-no-contract"),
         false => ("corrections-contract-none", "yes", "corrections-is-contract"),
     };
-    let line = |said: Message, amount: Option<&str>| {
-        let controls = html! {
-            span { (said) }
-            @if let Some(amount) = amount { (hidden_field("amount", amount)) }
-            button.plain name="contract" value=(value) { (say(button)) }
-        };
-        html! { dd { (form(context, &one.who.id, then, controls)) } }
-    };
-    html! {
-        div {
-            dt { (say("corrections-contract")) }
-            @if prices.len() > 1 && paid.contract {
-                dd { (say(state)) }
-                @for price in prices {
-                    @let amount = money(&price.amount, &price.currency);
-                    (line(msg!("corrections-contract-price", amount), Some(&price.amount)))
-                }
-            } @else {
-                (line(state.into(), None))
-            }
-        }
-    }
+    let controls = html! { span { (say(state)) } button.plain name="contract" value=(value) { (say(button)) } };
+    detail("corrections-contract", form(context, &one.who.id, then, controls))
 }
 
-fn company_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let (state, value, button) = match one.unlisted {
-        true => ("corrections-not-listed", "yes", "corrections-is-company"),
-        false => ("corrections-listed", "no", "corrections-no-company"),
-    };
+fn unlisted_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
     let controls = html! {
-        span { (say(state)) }
-        @if one.peers.is_empty() { button.plain name="company" value=(value) { (say(button)) } }
+        span { (say("corrections-not-listed")) }
+        button.plain name="company" value="yes" { (say("corrections-is-company")) }
     };
     detail("corrections-company", form(context, &one.who.id, then, controls))
 }
 
 fn name_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
     let controls = html! {
-        input #name name="name" value=(one.who.company) required maxlength="200" autocomplete="off";
+        input #called name="name" value=(one.who.company) required maxlength="200" autocomplete="off";
         (second_button("corrections-rename"))
     };
-    detail(html! { label for="name" { (say("corrections-name")) } }, form(context, &one.who.id, then, controls))
+    detail(html! { label for="called" { (say("corrections-name")) } }, form(context, &one.who.id, then, controls))
 }
 
 /// Renders the name, the category and the contract on a company's own screen, each with its control.
@@ -127,48 +100,23 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     let then = company_path(&one.who.id);
     html! {
         @if one.who.id.starts_with(ID_PREFIX) {
-            section.part {
+            section.part #correct {
                 h2 { (msg!("corrections-one-title", name = &one.who.company)) }
+                (aside("corrections-one-lead"))
                 dl.record {
                     (name_row(context, one, &then))
                     @if one.guess.category.is_some() { (category_row(context, one, &then)) }
                     (contract_row(context, one, &then))
+                    @if one.unlisted && one.peers.is_empty() { (unlisted_row(context, one, &then)) }
+                }
+                @if !one.corrections.is_empty() {
+                    h3 { (say("corrections-title")) }
+                    (correction_list(context, &one.corrections, &then))
+                    (context.pager(one.corrections.len()))
                 }
             }
         }
     }
-}
-
-pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
-    let Some(payee) = wanted.some("payee") else { return all(context).await };
-    let one = context.call(ShowPayee::new(payee)).await?;
-    let from = way_back(&context, "/companies");
-    let then = correct_path(&one.who.id, &from);
-    let title = msg!("corrections-one-title", name = &one.who.company);
-    context.screen(Tab::Companies, &title).show(html! {
-        (back(&from, "corrections-back"))
-        div.top {
-            h1 { (title) }
-            (lead_line("corrections-one-lead"))
-            @if !one.unlisted {
-                p { (link(&one)) ". " (summary(&one)) }
-            }
-        }
-        dl.record {
-            (category_row(&context, &one, &then))
-            (name_row(&context, &one, &then))
-            (detail("page-same-twice", link_to(same_path(&one.who.id), "page-same-link")))
-            (contract_row(&context, &one, &then))
-            (company_row(&context, &one, &then))
-        }
-        @if !one.corrections.is_empty() {
-            section.part {
-                (subheading("corrections-title"))
-                (correction_list(&context, &one.corrections))
-            }
-            (context.pager(one.corrections.len()))
-        }
-    })
 }
 
 /// Renders the payee and the category of the record at `path`, with their control. It is empty for other records.
@@ -190,8 +138,8 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
             @if let Some(payee) = payee {
                 div {
                     dt { (say(if guess.credit { "corrections-payer" } else { "corrections-payee" })) }
-                    dd.value { (bdi(payee)) }
-                    dd.small { (link_to(correct_path(payee, &here), "corrections-more")) }
+                    dd.value { (payee_link(payee)) }
+                    dd.small { (link_to(correct_path(payee), "corrections-more")) }
                 }
             }
             (detail("corrections-category", form(context, payee.unwrap_or_default(), &here, controls)))
@@ -213,17 +161,13 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
             CorrectCompany::new(payee).contract(contract == "yes").amount(sent.some("amount")).to_call()
         }
         (_, _, Some(name), _) => RenameCompany::new(payee, name).to_call(),
-        (.., "no") => RemoveCompany::new(payee).to_call(),
         (.., "yes") => return list_again(&context, payee, &then).await,
         _ => return Ok(context.tell(&then, "corrections-unchanged")),
     };
     let one = context.call_or_back(request, &then).await?;
-    // One's own account is no company, so it has no screen among the companies.
-    let is_gone = one.unlisted && then.starts_with("/companies/");
-    let then = if is_gone { correct_path(&one.who.id, "/companies") } else { then };
     Ok(match one.corrections.first() {
         Some(made) => done(&context, &then, sentence(&locale(), made), slice::from_ref(made)),
-        None => context.done("/companies", msg!("companies-removed", name = &one.who.company)),
+        None => context.done(&then, "page-saved"),
     })
 }
 
@@ -244,7 +188,7 @@ pub async fn all(context: PageContext) -> PageResult {
     context.screen(Tab::Companies, "corrections-title").show(html! {
         (back_to_companies())
         (heading("corrections-title", if all.is_empty() { "corrections-none" } else { "corrections-lead" }))
-        (correction_list(&context, &all))
+        (correction_list(&context, &all, &context.here.to_string()))
         (context.pager(all.len()))
     })
 }

@@ -5,7 +5,7 @@ use allod_messages::things::{ME, in_order, of_fields};
 use maud::{Markup, Render, html};
 
 use super::{in_sentence, label};
-use crate::framework::{Field, PageContext, PageError, bdi, charges_path, company_path, marked, parts::*, time};
+use crate::framework::{Field, PageContext, PageError, bdi, company_path, marked, parts::*, time};
 
 /// The user's value when the company got it, and whether it has changed since.
 async fn value_then(
@@ -90,8 +90,7 @@ fn evidence(one: &CompanyJson, hold: &HoldJson) -> Markup {
             }
             (Some(KnownBy::Bank), Some(paid)) => {
                 @let proof = if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" };
-                (say(if hold.sure { proof } else { "page-register-unproven-by-bank" })) " "
-                @if paid.payments > 0 { (link_to(charges_path(&paid.name), "page-register-charges")) }
+                (say(if hold.sure { proof } else { "page-register-unproven-by-bank" }))
             }
             _ => (say(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
         }

@@ -12,7 +12,7 @@ use super::{
     correct, summary, told_apart,
 };
 use crate::{
-    computer::corrections::{correct_link, correct_path, same_path},
+    computer::corrections::same_path,
     framework::{FormData, PageContext, PageResult, Tab, bdi, company_path, parts::*, search_form},
 };
 
@@ -21,12 +21,8 @@ fn any(who: &str) -> ShowCompany {
     ShowCompany::new(who).all(true)
 }
 
-/// The screen of a company, or that of its corrections if it is on no list.
 fn screen_of(one: &CompanyJson) -> String {
-    match &one.who.peer {
-        None if one.unlisted => correct_path(&one.who.id, "/corrections"),
-        peer => company_path(peer.as_deref().unwrap_or(&one.who.handle)),
-    }
+    company_path(one.who.peer.as_ref().unwrap_or(&one.who.id))
 }
 
 fn with(id: &str, into: &str) -> Url {
@@ -55,9 +51,6 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
             @if !parts.is_empty() { p { (msg!("page-same-parts", names = all_names(parts))) } }
             (context.actions_form(format!("{}/reset", company_path(&one.who.id)), html! {
                 (link_to(same_path(&one.who.id), "page-same-link"))
-                @if one.who.peer.is_some() && one.bank.is_some() {
-                    (correct_link(&one.who.company, &context.here.to_string()))
-                }
                 @if !parts.is_empty() { button.plain { (say("page-same-part")) } }
             }))
         }
@@ -112,7 +105,7 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
         (headline("page-same-ask"))
         ul.ledger {
             @for company in [one, &other] {
-                li { h2.name { (bdi(&company.who.company)) } (portrait(context, company).await?) }
+                li { h2.name { (name_link(screen_of(company), &company.who.company)) } (portrait(context, company).await?) }
             }
         }
         section.part {

@@ -8,15 +8,15 @@ use crate::{
     computer::{
         corrections::{UNKNOWN_PATH, category_options, correct_link, unknown_title},
         insights::amounts::money,
-        places::payee_path,
+        places::{payee_link, payee_path},
     },
-    framework::{FormData, PageContext, PageResult, Tab, bdi, parts::*},
+    framework::{FormData, PageContext, PageResult, Tab, parts::*},
 };
 
 pub async fn ask(context: PageContext) -> PageResult {
     let unknown = context.call(ListUnknownPayees::new()).await?;
     let from = way_back(&context, "/insights");
-    let (here, options) = (context.here.to_string(), category_options());
+    let options = category_options();
     context.question(Tab::Data, "corrections-unknown-do").show(html! {
         (back(&from, "corrections-back"))
         @if unknown.items.is_empty() {
@@ -29,7 +29,7 @@ pub async fn ask(context: PageContext) -> PageResult {
                 (ledger(unknown.items.iter().enumerate(), |(place, one)| html! {
                     @let amount = money(&one.amount, &one.currency);
                     @let day = one.last.parse().map(|day| locale().date_text(day)).unwrap_or_default();
-                    label.name for={ "payee" (place) } { (bdi(&one.payee)) }
+                    label.name for={ "payee" (place) } { (payee_link(&one.payee)) }
                     @let paid = msg!("corrections-unknown-paid", count = one.payments, amount, day);
                     (link_line(payee_path(&one.payee), paid))
                     div.correct {
@@ -39,7 +39,7 @@ pub async fn ask(context: PageContext) -> PageResult {
                             (options)
                             option value=(LEAVE) { (say_text("corrections-unknown-leave")) }
                         }
-                        (correct_link(&one.payee, &here))
+                        (correct_link(&one.payee))
                     }
                 }))
                 (submit("page-save"))

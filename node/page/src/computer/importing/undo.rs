@@ -5,7 +5,7 @@ use allod_messages::things;
 use maud::html;
 
 use super::files_of;
-use crate::framework::{FormData, PageContext, PageResult, Tab, go, marked, parts::*};
+use crate::framework::{FormData, PageContext, PageResult, Tab, go, marked, mentioned, parts::*};
 
 /// How many imports are searched for the one to undo. A person has far fewer.
 const IMPORTS_MAX: usize = 10_000;
@@ -48,7 +48,7 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
             @for each in held {
                 li {
                     (marked(things::selector_label(&locale(), &each.path))) " "
-                    (say_about("page-import-held-by", &each.peer))
+                    (msg!("page-import-held-by", peer = mentioned(&each.peer)))
                 }
             }
         }

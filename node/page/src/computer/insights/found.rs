@@ -2,14 +2,15 @@
 
 use allod_api::ContractJson;
 use allod_messages::insights::{
-    figures::{hint, price},
+    figures::price,
     found::{Found, NAMED},
 };
 use maud::{Markup, html};
 
+use super::contracts;
 use crate::{
     computer::corrections::not_a_contract_button,
-    framework::{PageContext, bdi, charges_path, parts::*},
+    framework::{PageContext, bdi, parts::*},
 };
 
 /// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to or to correct.
@@ -17,13 +18,7 @@ pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
     let is_linked = context.is_some();
     let risen = found.risen();
     let name = |contract: &ContractJson| {
-        let name = bdi(&contract.group);
-        html! {
-            span.yours {
-                @if is_linked { a href=(charges_path(&contract.group)) { (name) } } @else { (name) }
-                (hint(contract))
-            }
-        }
+        html! { span.yours { @if is_linked { (contracts::link(contract)) } @else { (bdi(&contract.group)) } } }
     };
     html! {
         @if !risen.is_empty() {
@@ -48,7 +43,7 @@ pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
                 @if let Some(others) = found.others() { (others) " " }
                 (say("insights-found-guessed"))
             }
-            @if is_linked { (link_line("/insights/renews", "insights-found-see")) }
+            @if is_linked { (link_line(contracts::HERE, "insights-found-see")) }
         }
     }
 }

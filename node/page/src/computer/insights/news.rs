@@ -7,26 +7,24 @@ use std::cmp::Reverse;
 use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SumJson, Url};
 use allod_client::ClientError;
 use allod_core::finance::sums::REFUNDS;
-use allod_formats::payee::category::OTHER;
 use allod_messages::{
     insights::{
-        figures::{comparison, day, hint, measure, number, renews_within, rise, rose_within},
+        figures::{comparison, day, full_name, measure, number, renews_within, rise, rose_within},
         period::{Period, opens, used},
     },
     things::named,
 };
 use allod_protocol::sharing::gift::is_given;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Render, html};
 
 use super::{
     amounts::{date, is_within, money, unsigned_list},
-    cancelled::dates,
+    contracts::{self, cancel_path, compare_path},
 };
 use crate::{
-    computer::corrections::{Forms, not_a_contract_button},
-    framework::{Item, Rank, Reader, bdi, charges_path, parts::*},
-    rights::new::request_path,
+    computer::{corrections::not_a_contract_button, places::payee_link},
+    framework::{Item, Rank, Reader, bdi, parts::*, payee_page},
 };
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
@@ -37,7 +35,6 @@ const DEARER_DAYS: i64 = 35;
 const STALE_DAYS: i64 = 14;
 /// The kind of the records in which earlier versions noted the renewals that the user wants.
 const KEPT: &str = "renewal";
-const CONTRACTS: &str = "/insights/renews";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let overview = reader.call(ShowInsights::new()).await?;
@@ -51,11 +48,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut news = Vec::new();
     for contract in overview.contracts.iter().filter(|one| renews_within(&locale(), one, RENEWS_DAYS) && !is_kept(one))
     {
-        let item = renewal(contract).action_form(end_it(contract)).actions(not_a_contract_button(reader, contract));
+        let item = renewal(contract)
+            .action(cancel_path(contract), "insights-end-it")
+            .actions(not_a_contract_button(reader, contract));
         let line = msg!("insights-notice-renews", day = date(&contract.to));
         news.push(item.done_as("insights-keep").notice("insights-notice", line));
     }
-    for rise in rises(reader, &overview.contracts, DEARER_DAYS) {
+    for rise in rises(reader, &overview.contracts) {
         news.push(rise.notice("insights-notice", "insights-notice-dearer"));
     }
     news.extend(super::cancelled::news(&overview.cancelled));
@@ -82,23 +81,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 fn summary(contracts: &[ContractJson]) -> Vec<Item> {
     let coming = contracts.iter().filter(|one| one.cancelled.is_none() && is_within(&one.to, 0));
     let coming = coming.sorted_by_key(|one| &one.to).collect_vec();
-    let name = |one: &ContractJson| name_link(charges_path(&one.group), &one.group);
     let week = coming.iter().filter(|one| day(&one.to) <= locale().day_ahead(7));
     let sums = week.clone().map(|one| (&one.unit, number(&one.value))).into_grouping_map().sum();
     let mut items = Vec::new();
     if !sums.is_empty() {
         let amount = all_of(sums.into_iter().sorted().map(|(unit, sum)| locale().money(sum, unit)));
-        let names = some_of(week.unique_by(|one| &one.group).map(|one| name(one)));
+        let names = some_of(week.unique_by(|one| &one.group).map(|one| payee_link(&one.group)));
         let line = msg!("insights-coming-week", amount, names);
-        items.push(Item::new(Rank::Summary, "insights-coming", CONTRACTS, line));
+        items.push(Item::new(Rank::Summary, "insights-coming", contracts::HERE, line));
     }
     if let Some(next) = coming.iter().find(|one| renews_within(&locale(), one, i64::MAX)) {
         let when = msg!("insights-renews-on", amount = money(&next.value, &next.unit), day = date(&next.to));
         items.push(Item::new(
             Rank::Summary,
             "insights-next-renewal",
-            CONTRACTS,
-            html! { (name(next)) ", " (when) "." },
+            contracts::HERE,
+            html! { (contracts::link(next)) ", " (when) "." },
         ));
     }
     items
@@ -117,8 +115,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         (msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>()))
         @if !refunded.is_empty() { " " (msg!("insights-week-refunds", amount = refunds)) }
         @if week.len() == 1 && !first.group.is_empty() && first.count > 1 {
-            @let payments = period.payments(&first.unit).with("payee", &first.group);
-            " " (msg!("insights-week-most", name = name_link(payments, &first.group)))
+            " " (msg!("insights-week-most", name = payee_link(&first.group)))
         }
         " " (link_to("/insights", "page-import-spending")) "."
     };
@@ -130,34 +127,12 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line).cause(&first.value))
 }
 
-pub fn end_it(contract: &ContractJson) -> Markup {
-    if let Some(cancelled) = &contract.cancelled {
-        return html! { a href={ "/requests/" (cancelled.request) } { (dates(cancelled)) } };
-    }
-    button_to(request_path(&contract.group, "cancel").with("price", &contract.value), "insights-end-it")
-}
-
-/// Leads to the user's wish of that category, or else to a new one with what the payments suggest filled in.
-pub fn compare(contract: &ContractJson) -> Markup {
-    if let Some(wish) = &contract.replaced_by {
-        return link_to(Url::new("/buy").part(wish), "wishes-switch-see-choice");
-    }
-    let category = Some(contract.category.as_str()).filter(|word| *word != OTHER);
-    let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
-    let wish = Url::new("/buy/new").with("from", &contract.group).with_some("category", category);
-    html! {
-        a.button.second href=(wish.with_some("currency", currency).as_str()) {
-            (say("wishes-page-compare-offers")) span.unseen { " (" (bdi(&contract.group)) ")" }
-        }
-    }
-}
-
-pub fn renewal(contract: &ContractJson) -> Item {
+fn renewal(contract: &ContractJson) -> Item {
     let months = contract.months;
     let on = |id: &str, day| msg!(id, amount = money(&contract.value, &contract.unit), day = date(day), months);
-    let title = msg!("insights-renews", name = &contract.group, months);
-    let line = html! { (on("insights-renews-why", &contract.from)) (hint(contract)) };
-    Item::new(Rank::Renews, title, charges_path(&contract.group), line)
+    let title = msg!("insights-renews", name = &full_name(&locale(), contract), months);
+    let line = on("insights-renews-why", &contract.from);
+    Item::new(Rank::Renews, title, payee_page(&contract.group), line)
         .end(on("insights-renews-on", &contract.to))
         .deadline(day(&contract.to))
         .money(&contract.value)
@@ -165,18 +140,19 @@ pub fn renewal(contract: &ContractJson) -> Item {
         .caveat("insights-renews-guessed")
 }
 
-/// Returns the contracts whose price rose in the last `days`, the latest first.
-pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64) -> Vec<Item> {
-    let risen =
-        contracts.iter().filter(|contract| contract.replaced_by.is_none() && rose_within(&locale(), contract, days));
+/// Returns the contracts whose price rose lately, the latest first.
+fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
+    let risen = contracts.iter().filter(|one| one.replaced_by.is_none() && rose_within(&locale(), one, DEARER_DAYS));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
-        let title = msg!("insights-dearer", name = &contract.group);
-        let line = html! { (rise(&locale(), contract)?) (hint(contract)) };
-        let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line)
+        let title = msg!("insights-dearer", name = &full_name(&locale(), contract));
+        let line = rise(&locale(), contract)?.render();
+        let item = Item::new(Rank::Dearer, title, payee_page(&contract.group), line)
             .money(more)
             .cause(contract.since.as_ref()?);
-        let item = item.actions(html! { (compare(contract)) (not_a_contract_button(forms, contract)) });
+        let item = item
+            .action(compare_path(contract), with_unseen("wishes-page-compare-offers", bdi(&contract.group)))
+            .actions(not_a_contract_button(reader, contract));
         Some(item.end(msg!("insights-dearer-by", amount = locale().money(more, &contract.unit))))
     };
     risen.sorted_by_key(|contract| Reverse(&contract.since)).filter_map(item).collect()

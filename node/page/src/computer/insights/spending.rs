@@ -20,7 +20,7 @@ use super::{
     amounts::total,
     chart::{Chart, Column, short_month, table, titles, twelve_months},
 };
-use crate::framework::{LINES, PageContext, PageError, bdi, parts::*};
+use crate::framework::{LINES, PageContext, PageError, bdi, parts::*, payee_page};
 
 /// The companies that are shown until the user asks for all.
 const LARGEST: usize = 10;
@@ -266,7 +266,8 @@ impl Spending {
         let Some(most) = sums.first().map(|sum| number(&sum.value)) else { return Markup::default() };
         let row = |sum: &&SumJson| {
             let link = self.view.chosen.payments(&sum.unit).with("payee", &sum.group).with_some("category", category);
-            let (name, amount) = (html! { a.yours href=(link.as_str()) { (bdi(&sum.group)) } }, number(&sum.value));
+            let (name, amount) =
+                (html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } }, number(&sum.value));
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
             (with_share(&name, amount, most), vec![opens(&link, locale().money(amount, &sum.unit))])
         };

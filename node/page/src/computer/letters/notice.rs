@@ -4,24 +4,32 @@
 //! that need no letter, and asks for the number.
 
 use allod_api::{
-    AddCompany, CancellingJson, ContractKind, ContractNotice, FieldJson, Medium, NoticeRequest, RequestRight,
-    RightWord, SentRequestJson, ShowCancelling, Text, Url, Who,
+    AddCompany, CancellingJson, ContractJson, ContractKind, ContractNotice, FieldJson, ListContracts, Medium,
+    NoticeRequest, RequestRight, RightWord, SentRequestJson, ShowCancelling, Text, Url, Who,
 };
 use allod_client::ClientError;
-use allod_messages::{letter_format::long_date, letters::contracts, rights::path};
+use allod_messages::{
+    insights::figures::{full_name, price},
+    letter_format::long_date,
+    letters::contracts,
+    rights::path,
+};
 use clap::ValueEnum;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
 use super::{
     draft::{addresses, find_company, is_for, language, new_letter, own_name, replace_draft, return_address},
     hinted_label,
 };
 use crate::{
-    computer::{companies::choices, insights::amounts::money},
+    computer::{
+        companies::{self, choices},
+        insights::contracts::link,
+    },
     domain::identity,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, go, late, own_detail, own_details, parts::*,
+        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, go, late, own_detail, own_details, parts::*,
         set_own_detail,
     },
     rights::new::{hidden, request_path},
@@ -47,14 +55,32 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         }
     };
     let card = own_details(context).await?;
+    let mut running = Vec::new();
+    if !known.contracts.is_empty() {
+        let company = companies::read(context, &known.company.id).await?;
+        running = context.items(ListContracts::new()).await?;
+        running.retain(|contract| company.is_called(&contract.group));
+    }
     match kind_of(chosen) {
         _ if is_for(chosen, RightWord::Rectify) => moved(context, chosen, &known.company, &card),
-        Some(kind) => cancel(context, chosen, kind, &known, &card).await,
-        None => which_kind(context, chosen, &known, &card),
+        Some(kind) => cancel(context, chosen, kind, &known, &running, &card).await,
+        None => which_kind(context, chosen, &known, &running, &card),
     }
 }
 
-fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, card: &[FieldJson]) -> PageResult {
+/// Names the contract that is being cancelled. It is chosen by its price, which two of them may share.
+fn meant(chosen: &FormData, running: &[ContractJson]) -> Markup {
+    let fitting = running.iter().filter(|one| running.len() == 1 || one.value == chosen.one("price"));
+    html! { @if let Ok(one) = fitting.exactly_one() { p { (link(one)) " · " (price(&locale(), one)) } } }
+}
+
+fn which_kind(
+    context: &PageContext,
+    chosen: &FormData,
+    known: &CancellingJson,
+    running: &[ContractJson],
+    card: &[FieldJson],
+) -> PageResult {
     let name = &known.company.company;
     let kinds = ContractKind::value_variants().iter().copied().sorted_by_key(|kind| Some(*kind) != known.guess);
     let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
@@ -64,6 +90,7 @@ fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, 
             (hidden(chosen, &["who", "draft", "number"]))
             fieldset.part {
                 (title_legend(say_about("letter-which-kind", name)))
+                (meant(chosen, running))
                 div.choices {
                     @for kind in kinds {
                         @let (word, is_guess) = (kind.word(), Some(kind) == known.guess);
@@ -76,10 +103,10 @@ fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, 
             }
             @if known.contracts.len() > 1 && !is_named {
                 (choice_group(say_about("letter-which-price", name), html! {
-                    @for (place, one) in known.contracts.iter().enumerate() {
-                        (Choice::radio("price", &format!("price{place}"), &one.price)
+                    @for (place, one) in running.iter().enumerate() {
+                        (Choice::radio("price", &format!("price{place}"), &one.value)
                             .required(true)
-                            .label(money(&one.price, &one.currency).render()))
+                            .titled(bdi(&full_name(&locale(), one)), bdi(&price(&locale(), one))))
                     }
                 }))
             } @else { (hidden(chosen, &["price"])) }
@@ -96,6 +123,7 @@ async fn cancel(
     chosen: &FormData,
     kind: ContractKind,
     known: &CancellingJson,
+    running: &[ContractJson],
     card: &[FieldJson],
 ) -> PageResult {
     let (lang, company) = (lang(), &known.company);
@@ -129,7 +157,11 @@ async fn cancel(
     let title = say_text(msg!("letter-cancel-title", peer = &company.company));
     context.question(Tab::Companies, &title).show(html! {
         (back(again, "letter-other-kind"))
-        div.top data-still { h1 { (title) } (lead_line(say(format!("letter-kind-{}", kind.word())))) }
+        div.top data-still {
+            h1 { (title) }
+            (lead_line(say(format!("letter-kind-{}", kind.word()))))
+            (meant(chosen, running))
+        }
         @for by in instead {
             section.part {
                 h2 { (say(format!("letter-instead-title-{}", by.word()))) }

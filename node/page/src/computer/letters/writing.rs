@@ -129,6 +129,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, c
         @else { (back(path(&proceeding.request), "letter-back")) }
         div.top.unprinted data-still {
             h1 { (title) }
+            p { (link_to(crate::rights::company_of(view), msg!("company-page-see", name = &proceeding.who))) }
             @if place > 0 && view.standing.state == RequestState::Overdue {
                 p.late { (wording::title(view, lang)) "." }
             }

@@ -9,6 +9,7 @@ use crate::{
     computer::{
         corrections::{category_controls, correct_link, credit_controls, form},
         insights::{amounts::money, chart::short_month},
+        places::payee_link,
     },
     framework::{PageContext, bdi, parts::*, record_path},
 };
@@ -46,7 +47,7 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
 
 fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
     let name = match &payment.payee {
-        Some(payee) => bdi(payee),
+        Some(payee) => payee_link(payee),
         None if payment.category == "cash" => group_name(&locale(), &payment.category).render(),
         None => say("payments-no-payee"),
     };
@@ -58,7 +59,10 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
                 }
             }
             th scope="row" {
-                a.yours href=(record_path(&payment.record)) { (name) } " " span.hint { (bdi(&payment.label)) }
+                span.yours { (name) } " "
+                a.hint href=(record_path(&payment.record)) {
+                    @if payment.label.is_empty() { (say("documents-see-payment")) } @else { (bdi(&payment.label)) }
+                }
             }
             td.sort { (category(context, payment)) }
             td.number { @if let Ok(amount) = payment.amount.parse() { (locale().money(amount, &payment.currency)) } }
@@ -80,7 +84,7 @@ fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
         Some(payee) if is_spent || category == OWN => {
             form(context, payee, &back, category_controls(payee, category, payment.guessed))
         }
-        Some(payee) => html! { (name) " " (correct_link(payee, &back)) },
+        Some(payee) => html! { (name) " " (correct_link(payee)) },
         None if payment.guessed => say(msg!("payments-guess", category = name)),
         None => name.render(),
     }
