@@ -15,7 +15,7 @@ use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_daemon::{HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups};
 use allod_messages::locale::Locale;
 use allod_page::framework::Page;
-use allod_person::{buying, collect, mail};
+use allod_person::{buying, collect, letters, mail};
 use axum::{
     Router,
     http::{Extensions, Uri},
@@ -69,6 +69,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(collect::watcher::watch(api.clone()));
     tokio::spawn(files::keep_tidy(api.clone()));
     tokio::spawn(mail::polling::keep_reading(api.clone()));
+    tokio::spawn(letters::move_plan::keep_watching(api.clone()));
     tokio::spawn(books::prepare(api.clone()));
     tokio::spawn(buying::market_sync::keep_running(api.clone()));
     tokio::spawn(mirror::start(api.clone()));
@@ -226,6 +227,10 @@ mod contract {
             "post /v1/collect",
             "post /v1/collect/remove",
             "post /v1/collect/retry",
+            "get /v1/move",
+            "post /v1/move",
+            "post /v1/move/cancel",
+            "post /v1/move/tick",
             "get /v1/mail",
             "post /v1/mail",
             "post /v1/mail/remove",

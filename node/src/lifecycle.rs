@@ -168,6 +168,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     let key = key(request.passphrase, request.phrase)?;
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     allod_person::collect::watcher::wake(&api);
+    allod_person::letters::move_plan::wake(&api);
     allod_person::mailboxes::wake(&api);
     allod_daemon::daily_backups::schedule::wake(&api);
     allod_app::files::wake(&api);

@@ -2,6 +2,7 @@
 
 mod day;
 mod mail;
+mod moving;
 mod notice;
 mod own_reply;
 mod proceeding;
@@ -10,7 +11,7 @@ use std::time::Duration;
 
 use allod_formats::text::plain;
 
-pub use self::{day::*, mail::*, notice::*, own_reply::*, proceeding::*};
+pub use self::{day::*, mail::*, moving::*, notice::*, own_reply::*, proceeding::*};
 use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};
 
 /// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its own limit.
@@ -36,7 +37,7 @@ operations! {
         /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company.
         /// For a tenancy it is the address of the home.
         number: String,
-        /// The day of a move, or of a cancellation without a letter.
+        /// The day of a move, unless it is the planned one, or of a cancellation without a letter.
         on: String,
         /// The letter gives the person's postal address even to a company that is not known to have it.
         return_address: bool,

@@ -1,14 +1,15 @@
 //! The parts of the `rights` command that handle letters.
 
 mod mail;
+mod moving;
 mod notices;
 
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep, NoticeRequest, OutcomeWord, Request,
-    RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind, Text,
-    WriteLetter,
+    ADDRESS_PATH, AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep, NoticeRequest,
+    OutcomeWord, Request, RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowMove,
+    ShowRight, StepKind, Text, WriteLetter,
 };
 use allod_client::letters;
 use allod_core::failure::Failure;
@@ -64,7 +65,7 @@ pub enum Action {
         #[arg(value_name = "DATE")]
         day: String,
     },
-    Moving,
+    Moving(Box<moving::MovingArgs>),
 }
 
 #[derive(Args)]
@@ -102,6 +103,10 @@ pub struct LetterOptions {
 impl LetterOptions {
     /// Asks what a cancellation needs. Returns whether the request may go over Allod.
     pub async fn prepare(&mut self, session: &Session, new: &RequestRight, consent: Consent) -> Done<bool> {
+        if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
+            // Before the day, only a letter can give the new address.
+            return Ok(!session.call(ShowMove::new().brief(true)).await?.stage.is_pending());
+        }
         if new.right != RightWord::Cancel {
             return Ok(true);
         }
@@ -142,7 +147,7 @@ pub async fn run(session: &Session, action: Action) -> Done {
         Action::Send(args) => return mail::send(session, args).await,
         Action::Remind(letter) => return follow_up(session, StepKind::Reminder, letter, false).await,
         Action::Complain { letter, named } => return follow_up(session, StepKind::Complaint, letter, named).await,
-        Action::Moving => return notices::moving(session).await,
+        Action::Moving(args) => return moving::run(session, *args).await,
         Action::Ends { request, day } => {
             return add_step(session, AddLetterStep::new(request, StepKind::Checked).ends(day).lang(lang)).await;
         }

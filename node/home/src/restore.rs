@@ -121,6 +121,8 @@ fn fill(
     // Without this row, `allod_app::pairing` stops trying the counter codes that the backup lists.
     let mut tx = Tx::new(&*store, vault, rng, now);
     tx.delete(&table::Key::meta("retries/not-restored"));
+    // A move that waits in the backup may have been cancelled since, so the person has to agree to it again.
+    tx.delete(&table::Key::meta("move_agreed"));
     let (writes, _) = tx.finish();
     store.commit(&writes)?;
     Ok(review::waiting(&Tx::new(&*store, vault, rng, now))?)

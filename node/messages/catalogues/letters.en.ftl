@@ -238,7 +238,6 @@ letter-how-instead = Once that's done: allod rights request { SHELL($who) } canc
 letter-how-country = To see the rule for your country: allod set contact/me/country=COUNTRY
 letter-how-return = The letter doesn't include your postal address. To send it on paper, add --return-address.
 letter-how-ends = If you know the end date: allod rights ends { $id } DATE
-letter-how-moving = Change your address with allod me. Then, for each company: allod rights request COMPANY rectify address --on DAY --number NUMBER
 letter-how-resume = Then: allod rights resume { $id }
 letter-how-remind = To read it: allod rights remind { $id }
 letter-how-complain = To read the complaint: allod rights complain { $id }
@@ -263,7 +262,6 @@ help-rights-request-by = You cancelled without a letter: button (online), or ins
 help-rights-request-on = The date you move, or the date you cancelled without a letter
 help-rights-ends = Records the end date of a contract you cancelled
 help-rights-ends-day = The end date
-help-rights-moving = Lists who to tell when you move house, and what each needs
 help-rights-show-to = Saves the latest letter (.pdf, .eml, .txt) or the deadline (.ics)
 help-rights-answer-file = A file you received in reply to your letter; it's saved and imported
 help-rights-answer-on = The date the reply to your letter arrived [default: today]
@@ -398,17 +396,10 @@ letter-if-withdrawn = I no longer need this
 letter-if-withdrawn-hint = Allod stops counting the days. { $peer } won’t be told, and may still do what your letter asks.
 letter-close = Close the request
 letter-list-closed = Replied to or closed
-letter-move-who = Who to tell
-letter-move-how = You’ll get a letter for each company you tick, to read and send yourself. Allod guessed what kind of company each one is from your payments.
 letter-move-day = Your moving date
-letter-move-day-hint = This date goes in the letters. Your address in Allod changes now.
-letter-move-which-day = Enter your moving date, as it goes in the letters.
 letter-move-subject = Update my address
 letter-move-tell = Tell { $peer } about your move
-letter-move-number = Your reference number with { $peer }
-letter-move-nobody = None found in your payments. If you have one, tell them yourself.
-letter-move-yourself = Public bodies to tell yourself
-letter-move-role-bank = Your bank
+letter-move-role-bank = Your bank and lenders
 letter-move-needs-bank = They need the date, and often proof of your new address.
 letter-move-role-employer = Your employer
 letter-move-needs-employer = They need the date for your payslips.
@@ -424,21 +415,9 @@ letter-move-role-phone = Phone and internet
 letter-move-needs-phone = They need the date and your customer number. Moving a line can take weeks.
 letter-move-role-supplier = Other contracts
 letter-move-needs-supplier = They need the date and your customer number.
-letter-move-role-other = Others that may have your address
-letter-move-needs-other = Each gets a request to correct it. Companies you no longer use don’t need your new address.
-letter-move-has = It has your address.
-letter-move-may-have = It may have your address.
+letter-move-role-other = Others
+letter-move-needs-other = Companies you no longer use don’t need your new address.
 letter-privacy-mailbox = This address seems to be for data protection queries, so writing to it may not cancel a contract. Check your contract for where to give notice.
-letter-move-ask-where = Allod will ask you where to send the letter.
-letter-move-say-where = Say where to send it
-letter-move-unaddressed = No letter yet. Your new address only goes to a recipient you’ve confirmed.
-letter-move-saved = Your new address is saved. Where should the letters go?
-letter-move-ready = Your letter is ready. Nothing has been sent yet.
-letter-move-sent = You sent it your new address.
-letter-move-title = { $count ->
-    [1] Your new address is saved, and included in a letter to one company
-   *[other] Your new address is saved, and included in letters to { $count } companies
- }
 
 ## Errors of sending and of replies.
 

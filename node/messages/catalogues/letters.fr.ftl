@@ -238,7 +238,6 @@ letter-how-instead = Une fois que c’est fait : allod rights request { SHELL($w
 letter-how-country = Pour avoir la règle de votre pays : allod set contact/me/country=PAYS
 letter-how-return = La lettre ne donne pas votre adresse postale. Pour un envoi sur papier, ajoutez --return-address.
 letter-how-ends = Si vous connaissez la date de fin : allod rights ends { $id } DATE
-letter-how-moving = Changez votre adresse avec allod me. Puis, pour chaque entreprise : allod rights request ENTREPRISE rectify address --on DATE --number NUMÉRO
 letter-how-resume = Ensuite : allod rights resume { $id }
 letter-how-remind = Pour la lire : allod rights remind { $id }
 letter-how-complain = Pour lire la plainte : allod rights complain { $id }
@@ -263,7 +262,6 @@ help-rights-request-by = Vous avez résilié sans lettre : button (en ligne) ou 
 help-rights-request-on = Le jour de votre déménagement, ou de la résiliation sans lettre
 help-rights-ends = Note la date de fin d’un contrat que vous avez résilié
 help-rights-ends-day = La date de fin
-help-rights-moving = Liste qui prévenir quand vous déménagez, et ce qu’il faut à chacun
 help-rights-show-to = Enregistre la dernière lettre (.pdf, .eml, .txt) ou la date limite (.ics)
 help-rights-answer-file = Un fichier reçu en réponse à votre lettre ; il est conservé et importé
 help-rights-answer-on = Le jour où la réponse à votre lettre est arrivée [sinon aujourd’hui]
@@ -398,18 +396,11 @@ letter-if-withdrawn = Je n’en ai plus besoin
 letter-if-withdrawn-hint = Allod cesse de compter les jours. { $peer } n’en saura rien et peut encore faire ce que votre lettre demande.
 letter-close = Clore la demande
 letter-list-closed = Traitées ou closes
-letter-move-who = Qui prévenir
-letter-move-how = Vous aurez une lettre pour chaque entreprise cochée, à relire puis à envoyer vous-même. Allod a deviné leur rôle d’après vos paiements.
 letter-move-day = La date de votre déménagement
-letter-move-day-hint = Les lettres indiquent cette date. Votre adresse dans Allod change dès maintenant.
-letter-move-which-day = Indiquez la date du déménagement, car elle figure dans les lettres.
 letter-move-subject = Notez ma nouvelle adresse
 letter-move-tell = Annoncer votre déménagement à { $peer }
-letter-move-number = Votre numéro chez { $peer }
-letter-move-nobody = Vos paiements n’en montrent pas. Le cas échéant, faites la démarche vous-même.
-letter-move-yourself = Les organismes publics à prévenir vous-même
-letter-move-role-bank = Votre banque
-letter-move-needs-bank = Il lui faut la date, et souvent un justificatif de domicile.
+letter-move-role-bank = Votre banque et vos crédits
+letter-move-needs-bank = Il leur faut la date, et souvent un justificatif de domicile.
 letter-move-role-employer = Votre employeur
 letter-move-needs-employer = Il lui faut la date, pour vos bulletins de paie.
 letter-move-role-insurer = Vos assureurs
@@ -424,21 +415,9 @@ letter-move-role-phone = Téléphone et internet
 letter-move-needs-phone = Il leur faut la date et votre numéro de client. Transférer une ligne peut prendre des semaines.
 letter-move-role-supplier = Les autres contrats
 letter-move-needs-supplier = Il leur faut la date et votre numéro de client.
-letter-move-role-other = Les autres entreprises qui ont peut-être votre adresse
-letter-move-needs-other = Chacune reçoit une demande de correction. Inutile de donner la nouvelle adresse à celles dont vous ne vous servez plus.
-letter-move-has = Elle a votre adresse.
-letter-move-may-have = Elle a peut-être votre adresse.
+letter-move-role-other = Les autres
+letter-move-needs-other = Inutile de donner la nouvelle adresse aux entreprises auxquelles vous ne faites plus appel.
 letter-privacy-mailbox = Cette adresse semble réservée aux questions sur les données, et ne suffit peut-être pas pour résilier. Votre contrat indique où écrire.
-letter-move-ask-where = Allod vous demandera où envoyer la lettre.
-letter-move-say-where = Dire où l’envoyer
-letter-move-unaddressed = Pas encore de lettre. Votre nouvelle adresse ne part que vers un destinataire que vous avez confirmé.
-letter-move-saved = Votre nouvelle adresse est enregistrée. Où envoyer les lettres ?
-letter-move-ready = Votre lettre est prête. Rien n’est encore parti.
-letter-move-sent = Vous lui avez envoyé votre nouvelle adresse.
-letter-move-title = { $count ->
-    [1] Votre nouvelle adresse est enregistrée, et une lettre l’annonce
-   *[other] Votre nouvelle adresse est enregistrée, et { $count } lettres l’annoncent
- }
 
 ## Errors of sending and of replies.
 

@@ -661,34 +661,9 @@ page-waiting-nothing = You haven’t lent anything yet. Once connected, they can
 page-link-title = A company wants to connect with you
 
 page-move-link = I’m moving house
-page-move-title = Change your address once
-page-move-now = Current address:
-page-move-who = { $count ->
-        [0] No company will get the new address
-        [one] This company has your address and will get the new one
-       *[other] These { $count } companies have your address and will get the new one
-    }
-page-move-old = { $count ->
-        [one] { $peers } will still have your old address because you don’t keep it up to date.
-       *[other] { $peers } will still have your old address because you don’t keep them up to date.
-    }
 page-move-not-know = Don’t want one of them to know?
 page-move-take-back = Take your address back first
-page-move-do = Change my address
-page-move-whole = Enter the street, postcode and city, so no one gets an incomplete address.
-page-moved-title = { $count ->
-        [0] Your address has been changed
-        [one] { $have ->
-            [0] Your new address is on its way
-           *[other] The company has your new address
-        }
-       *[other] { $have } of { $count } companies { $have ->
-            [one] has
-           *[other] have
-        } your new address
-    }
 page-moved-has = has it
-page-moved-many = { $count } companies will get your new address
 page-moved-waits = waiting
 page-moved-away = It’s been unreachable { $since }. It will only get your new address if it can be reached again while this computer is on.
 

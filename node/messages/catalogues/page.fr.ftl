@@ -657,34 +657,9 @@ page-waiting-nothing = Rien n’est encore prêté. Votre correspondant pourra e
 page-link-title = Une entreprise veut se relier à vous
 
 page-move-link = Je déménage
-page-move-title = Changez d’adresse une seule fois
-page-move-now = Adresse actuelle :
-page-move-who = { $count ->
-        [0] Aucune entreprise ne reçoit la nouvelle adresse
-        [one] Cette entreprise a votre adresse et reçoit la nouvelle
-       *[other] Ces { $count } entreprises ont votre adresse et reçoivent la nouvelle
-    }
-page-move-old = { $count ->
-        [one] { $peers } garde l’ancienne adresse : vous ne la tenez pas à jour.
-       *[other] { $peers } gardent l’ancienne adresse : vous ne les tenez pas à jour.
-    }
 page-move-not-know = L’une d’elles ne doit pas la connaître ?
 page-move-take-back = Reprenez d’abord votre adresse
-page-move-do = Changer mon adresse
-page-move-whole = Saisissez la rue, le code postal et la ville : personne ne doit recevoir une adresse incomplète.
-page-moved-title = { $count ->
-        [0] Votre adresse a été modifiée
-        [one] { $have ->
-            [0] Votre nouvelle adresse est en route
-           *[other] L’entreprise a votre nouvelle adresse
-        }
-       *[other] { $have ->
-            [one] { $have } entreprise sur { $count } a
-           *[other] { $have } entreprises sur { $count } ont
-        } votre nouvelle adresse
-    }
 page-moved-has = l’a
-page-moved-many = { $count } entreprises reçoivent votre nouvelle adresse
 page-moved-waits = en attente
 page-moved-away = Injoignable { $since }. Elle ne recevra votre nouvelle adresse que si elle redevient joignable pendant que cet ordinateur est allumé.
 

@@ -111,6 +111,7 @@ impl Features for Computer {
             bills::news::news(reader).boxed(),
             insights::news::news(reader).boxed(),
             letters::news::news(reader).boxed(),
+            moving::news(reader).boxed(),
             buying::news::news(reader).boxed(),
             terms::news(reader).boxed(),
             mailboxes::news(reader).boxed(),
@@ -152,7 +153,7 @@ impl Features for Computer {
                     (bills::of_record(context, path).await?)
                 },
                 Section::BelowFields(path) => html! {
-                    @if path == ME && !context.is_company() { (link_line("/move", "page-move-link")) }
+                    @if path == ME && !context.is_company() { (moving::below_details(context).await?) }
                 },
                 Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
                 Section::Settings => settings::sections(context),

@@ -9,7 +9,7 @@ pub(crate) mod lookup;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod mail_senders;
 mod payee_summary;
-mod peer_cache;
+pub(crate) mod peer_cache;
 mod recipient;
 pub(crate) mod register;
 pub(crate) mod routes;

@@ -35,6 +35,7 @@ pub fn routes() -> Routes {
         ),
         insights::routes::routes(),
         insights::sql::routes(),
+        letters::moving::routes(),
         letters::routes::routes(),
         letters::terms::routes(),
         mail::routes::routes(),

@@ -122,7 +122,6 @@ pub fn run() {
         "/take-back?from=..",
         "/connect",
         "/move",
-        "/move/sent",
         "/data",
         "/data?q=lyon",
         "/data?q=quick",

@@ -264,10 +264,11 @@ impl Visit {
         browser.follow("a[href='/move']");
         browser.look("move");
         self.address(["8 rue des Glycines", "69003", "Lyon"]);
+        browser.run("document.querySelector('#on').value = '2024-01-15'");
         browser.follow(BUTTON);
         self.shop.awaits("contact/me/city", ANA, "Lyon");
         browser.awaits(".ledger .best", "");
-        browser.look("move-sent");
+        browser.look("move-checklist");
     }
 
     fn take_back(&self) {
@@ -363,7 +364,7 @@ fn hostile_names(companies: usize) {
     look("today");
     browser.follow(".needs .button");
     look("ask");
-    for path in ["asks", "happened", "move", "move/sent", "data/contact/me", "companies"] {
+    for path in ["asks", "happened", "move", "data/contact/me", "companies"] {
         browser.go(&format!("/{path}"));
         look(&path.replace('/', "-"));
     }

@@ -135,14 +135,15 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     for path in ["/data/contact/me", "/companies?has=address"] {
         has(&page.get(path).body, &[r#"href="/move""#]);
     }
-    let form = page.get("/move").body;
-    assert!(form.contains(r#"value="Perrin" checked"#) && !form.contains(r#"value="shop""#), "{form}");
-    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=Perrin");
+    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15");
     shop.awaits("contact/me/city", "ana", "Lyon");
+    let list = page.get("/move").body;
+    assert!(list.contains(r#"value="company/perrin""#) && !list.contains(r#"value="c-"#), "{list}");
+    page.submit("/move", "/requests", "who=Perrin&right=rectify&path=address");
 
     let home = format!("/requests/{}", ana.items("rights")[0]["request"].as_str().unwrap());
-    has(&page.get("/move/sent").body, &[&home, "Nothing has been sent yet"]);
-    has(&page.get(&home).body, &["now: 8 rue des Glycines, 69003 Lyon.", "address: 23 rue du Moulin, 75011 Paris."]);
+    has(&page.get("/move").body, &[&home, "Your letter is ready to send"]);
+    has(&page.get(&home).body, &["is: 8 rue des Glycines, 69003 Lyon.", "address: 23 rue du Moulin, 75011 Paris."]);
     has(&page.get(&format!("{home}/letter/0?format=eml")).body, &["To: <privacy@perrin.example>"]);
     page.submit(&home, &format!("{home}/step"), "what=sent&by=email&on=2024-01-31");
     has(&page.get("/").body, &["Perrin should have replied by 29 February 2024"]);

@@ -48,6 +48,7 @@ mod mailed_letters;
 mod market;
 mod mirror;
 mod moving;
+mod moving_house;
 mod notices;
 mod older_home;
 mod one_company;

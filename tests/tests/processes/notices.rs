@@ -115,19 +115,20 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
     let world = World::new(Engine::Sled);
     let ana = household(&world);
     let listed = ana.items("rights moving");
-    let roles: Vec<&Value> = listed.iter().map(|one| &one["role"]).take(4).collect();
-    assert_eq!(roles, ["employer", "insurer", "energy", "public"]);
+    let roles: Vec<&Value> = listed.iter().map(|one| &one["role"]).take(5).collect();
+    assert_eq!(roles, ["bank", "employer", "insurer", "energy", "public"]);
     assert!(json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald"));
 
     ana.does("companies add EDF --contract-email clients@edf.example");
     has(&ana.refused("rights request EDF rectify address --yes").message, &["your moving date"]);
-    let (mut page, form) =
-        (page_of(&ana), "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=EDF&number-EDF=4-2");
-    has(&page.submit("/move", "/move", form).body, &["Enter your moving date", r#"value="4-2""#]);
+    let (mut page, form) = (page_of(&ana), "street=8+rue+des+Glycines&postcode=69003&city=Lyon");
+    has(&page.submit("/move", "/move", form).body, &["Enter your moving date", r#"value="69003""#]);
     page.submit("/move", "/move", &format!("{form}&on=2031-03-15"));
+    has(&page.get("/move").body, &["Write the letter", "Add a recipient", "on=2031-03-15&amp;notice=yes"]);
+    page.submit("/move", "/requests/notice", "who=EDF&right=rectify&number=4-2");
     let id = ana.items("rights")[0]["request"].as_str().unwrap().to_owned();
     let notice = letter(&ana.does(&format!("rights show {id}")));
-    has(&notice, &["15 March 2031", "4-2", "23 rue du Moulin", "end the supply"]);
+    has(&notice, &["15 March 2031", "4-2", "8 rue des Glycines", "23 rue du Moulin", "end the supply"]);
     assert!(!notice.contains("GDPR"), "{notice}");
 }
 

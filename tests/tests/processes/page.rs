@@ -367,8 +367,8 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     shows("/companies", "to one company");
     alice.does("peers rename shop baker");
     shows("/", "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>");
-    alice.does("set contact/me/city=Lyon");
-    shows("/move/sent", "<bdi>baker</bdi> will still have your old address");
+    alice.does("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
+    shows("/move", "<bdi>baker</bdi></a></b></div><p>They still have your old address");
     shows("/companies/baker", "<mark>Paris</mark>");
     alice.does("revoke baker --yes");
     shows("/companies", "You aren’t lending anything");
@@ -386,7 +386,7 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
     let alice = world.person("alice");
     for (home, then) in [("Paris", "Lyon"), ("Brest", "Brest")] {
         alice.does(&format!("set contact/me/city=Paris address/home/city={home}"));
-        enter(&alice).submit("/move", "/move", "street=Quai&postcode=69003&city=Lyon");
+        enter(&alice).submit("/move", "/move", "street=Quai&postcode=69003&city=Lyon&on=2024-01-15");
         assert_eq!([alice.get("contact/me/city"), alice.get("address/home/city")], ["Lyon", then]);
     }
 }

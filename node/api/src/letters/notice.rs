@@ -153,9 +153,6 @@ json_enums! {
 }
 
 impl MoveRole {
-    /// Everybody who moves has these, even if no payment names them.
-    pub const ALWAYS: [Self; 5] = [Self::Bank, Self::Employer, Self::Insurer, Self::Energy, Self::Public];
-
     pub fn of(company: &CompanyJson) -> Self {
         let Some(paid) = company.bank.as_ref().filter(|paid| !paid.is_at_a_till()) else { return Self::Other };
         match company.guess.category.as_deref().unwrap_or_default() {

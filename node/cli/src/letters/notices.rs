@@ -1,22 +1,14 @@
-//! The parts of the `rights` command that cancel a contract and list whom to tell of a move.
+//! The part of the `rights` command that cancels a contract.
 
 use allod_api::{
-    CancellingJson, CompanyJson, ContractKind, ContractNotice, Items, Law, ListCompanies, Medium, MoveRole,
-    NoticeRequest, ReadFields, RequestRight, ShowCancelling, Text,
+    CancellingJson, ContractKind, ContractNotice, Law, Medium, NoticeRequest, RequestRight, ShowCancelling, Text,
 };
-use allod_messages::{
-    letters::{
-        contracts::{self, country_of},
-        moving::Group,
-    },
-    plain,
-};
+use allod_messages::letters::contracts::{self, country_of};
 use clap::{Args, ValueEnum};
-use serde::Serialize;
 
 use crate::terminal::{
     CliError, Consent, Done, Session, asking,
-    screen::{end_if_json, is_json, labelled, lang, note, notice, print, translate},
+    screen::{is_json, labelled, lang, note, notice, translate},
 };
 
 #[derive(Args)]
@@ -93,42 +85,4 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
             return Ok(kind);
         }
     }
-}
-
-/// A company or a public body that is to be told of a move.
-#[derive(Serialize)]
-struct RecipientJson<'a> {
-    role: MoveRole,
-    company: &'a str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    who: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    needs: Option<&'a str>,
-}
-
-/// Handles `rights moving`, which lists whom to tell, the most urgent first.
-pub async fn moving(session: &Session) -> Done {
-    let lang = lang();
-    let mut companies = session.call(ListCompanies::new()).await?.items;
-    companies.retain(|company| company.holds.is_empty() || !company.holds.iter().all(|hold| hold.lent));
-    // Without a country there is no such field, and the list is a general one.
-    let country = session.call(ReadFields::new(["contact/me/country"])).await;
-    let country = country.map(|fields| fields.items).unwrap_or_default();
-    let groups = Group::all(companies, country.first().map_or("", |field| field.value.as_text()), lang);
-    let (mut items, mut lines) = (Vec::new(), Vec::new());
-    for group in &groups {
-        let [title, needs] = group.texts(lang);
-        lines.extend([title, format!("  {needs}")]);
-        for CompanyJson { who, .. } in &group.companies {
-            items.push(RecipientJson { role: group.role, company: &who.company, who: Some(&who.handle), needs: None });
-            lines.push(format!("  - {}", plain(&who.handle)));
-        }
-        for [name, needs] in &group.bodies {
-            items.push(RecipientJson { role: MoveRole::Public, company: name, who: None, needs: Some(needs) });
-            lines.push(format!("  - {}", labelled(name, needs)));
-        }
-    }
-    end_if_json(&Items::from_iter(items))?;
-    lines.push(translate("letter-how-moving"));
-    print(&lines.join("\n"))
 }

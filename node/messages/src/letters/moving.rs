@@ -1,20 +1,12 @@
-//! Whom to tell of a move, in which order, and what each of them needs.
+//! The wording of a move and its checklist, which the page and the terminal share.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
-use allod_api::{ADDRESS_PATH, CompanyJson, MoveRole, things::answers};
+use allod_api::{MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState};
 use allod_core::country;
 use serde::Deserialize;
 
-use crate::{Lang, Messages, typeset};
-
-/// Those of one role.
-pub struct Group {
-    pub role: MoveRole,
-    pub companies: Vec<CompanyJson>,
-    /// The public bodies of the country, each with what it needs.
-    pub bodies: Vec<[String; 2]>,
-}
+use crate::{Lang, Message, Messages, letter_format::long_date, typeset};
 
 #[derive(Deserialize)]
 struct Body {
@@ -24,27 +16,65 @@ struct Body {
 
 static BODIES: LazyLock<BTreeMap<String, Vec<Body>>> = data!("moving.toml");
 
-impl Group {
-    /// Sorts the companies that have a contract or may have the address. A shop that was paid at a till has neither.
-    pub fn all(companies: Vec<CompanyJson>, lives_in: &str, lang: Lang) -> Vec<Self> {
-        let mut by_role: BTreeMap<MoveRole, Vec<CompanyJson>> = MoveRole::ALWAYS.map(|role| (role, Vec::new())).into();
-        for mut company in companies {
-            company.holds.retain(|hold| answers(&hold.what, ADDRESS_PATH));
-            if !company.holds.is_empty() {
-                by_role.entry(MoveRole::of(&company)).or_default().push(company);
-            }
-        }
-        let bodies = country::code(lives_in).and_then(|code| BODIES.get(code)).unwrap_or(&BODIES["any"]);
-        let written = |body: &Body| lang.pick(&body.en, &body.fr).each_ref().map(|text| typeset(lang, text));
-        let group = |(role, mut companies): (MoveRole, Vec<CompanyJson>)| {
-            companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
-            Self { role, companies, bodies: bodies.iter().filter(|_| role == MoveRole::Public).map(written).collect() }
-        };
-        by_role.into_iter().map(group).collect()
-    }
+/// The public bodies of a country, each with what it needs.
+pub fn public_bodies(lives_in: &str, lang: Lang) -> Vec<[String; 2]> {
+    let bodies = country::code(lives_in).and_then(|code| BODIES.get(code)).unwrap_or(&BODIES["any"]);
+    bodies.iter().map(|body| lang.pick(&body.en, &body.fr).each_ref().map(|text| typeset(lang, text))).collect()
+}
 
-    /// Its title, and what those in it need.
-    pub fn texts(&self, lang: Lang) -> [String; 2] {
-        ["role", "needs"].map(|part| Messages::of(lang).text(format!("letter-move-{part}-{}", self.role.word())))
+/// The title of a role, and what those in it need.
+pub fn role_texts(role: MoveRole, lang: Lang) -> [String; 2] {
+    ["role", "needs"].map(|part| Messages::of(lang).text(format!("letter-move-{part}-{}", role.word())))
+}
+
+fn day(view: &MoveJson, lang: Lang) -> String {
+    view.day.map(|day| long_date(day.0, lang)).unwrap_or_default()
+}
+
+/// Where the move stands, in a few words.
+pub fn title(view: &MoveJson, lang: Lang) -> Message {
+    match view.stage {
+        MoveStage::Unplanned => "moving-title".into(),
+        MoveStage::Waiting => msg!("moving-title-waiting", date = day(view, lang)),
+        MoveStage::Restored | MoveStage::Edited => "moving-title-held".into(),
+        MoveStage::Done if view.open().next().is_none() => "moving-title-done".into(),
+        MoveStage::Moved | MoveStage::Done => "moving-title-moved".into(),
+        MoveStage::Cancelled => "moving-title-cancelled".into(),
+    }
+}
+
+/// Why the move is on hold, or else how much is left to do.
+pub fn status(view: &MoveJson) -> Message {
+    let count = view.open().count();
+    match view.stage {
+        MoveStage::Restored => "moving-restored".into(),
+        MoveStage::Edited => "moving-edited".into(),
+        MoveStage::Cancelled => msg!("moving-left-cancelled", count),
+        _ => msg!("moving-left", count),
+    }
+}
+
+/// When the new address takes effect.
+pub fn effect(view: &MoveJson, lang: Lang) -> Message {
+    let date = day(view, lang);
+    if view.is_due() { msg!("moving-effect-now", date) } else { msg!("moving-effect", date) }
+}
+
+/// Where a line of the checklist stands.
+pub fn state(task: &MoveTaskJson, stage: MoveStage) -> &'static str {
+    match task.state {
+        MoveTaskState::Untold => "moving-is-untold",
+        MoveTaskState::Unaddressed => "moving-is-unaddressed",
+        MoveTaskState::Draft => "moving-is-draft",
+        MoveTaskState::Outdated if stage == MoveStage::Cancelled => "moving-is-misled",
+        MoveTaskState::Outdated => "moving-is-outdated",
+        MoveTaskState::Paused => "moving-is-paused",
+        MoveTaskState::Fixed if stage.has_moved() => "moving-is-fixed",
+        MoveTaskState::Fixed => "moving-is-fixed-later",
+        MoveTaskState::Optional => "moving-is-optional",
+        MoveTaskState::Follows => "moving-is-following",
+        MoveTaskState::Sent => "moving-is-sent",
+        MoveTaskState::Told => "moving-is-told",
+        MoveTaskState::Skipped => "moving-is-skipped",
     }
 }

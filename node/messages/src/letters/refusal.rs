@@ -12,6 +12,13 @@ allod_protocol::refusals! {
     NeedsText { right: Text } = "letter-needs-text", Usage;
     NeedsNumber { } = "letter-needs-number", Usage;
     NeedsDay { peer: Text } = "letter-needs-day", Usage;
+    HalfAddress { } = "moving-half-address", Usage;
+    LongLine { most: Number } = "moving-long-line", Usage;
+    MoveNeedsDay { } = "moving-needs-day", Usage;
+    MoveOfCompany { } = "moving-of-company", Usage;
+    MovedAlready { } = "moving-already", Conflict;
+    NoMove { } = "moving-none", Conflict;
+    NotOnChecklist { who: Text } = "moving-not-listed", Usage;
     WhichContract { peer: Text, prices: Text } = "letter-which-contract", Usage;
     WrongWay { } = "letter-wrong-way", Usage;
     NoContract { id: Text } = "letter-no-contract", Usage;

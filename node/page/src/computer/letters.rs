@@ -3,7 +3,6 @@
 mod choosing;
 mod draft;
 mod mail;
-pub(crate) mod moving;
 pub mod news;
 mod notice;
 mod replying;

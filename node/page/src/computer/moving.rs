@@ -1,166 +1,336 @@
-//! Screens that change the person's address, and show which companies have received it.
+//! The one screen for moving house, which is a form until the move is planned and then its checklist.
 
-use allod_api::{FieldJson, PeerJson, ReadFields};
-use allod_messages::{
-    rights::correct_path,
-    things::{self, ME, of_fields},
+use allod_api::{
+    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, FURTHER_LINES, MAIN_LINES, MoveJson, MoveRole, MoveStage,
+    MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove, ShowMove, Text, TickMove,
+    address_line,
 };
+use allod_client::ClientError;
+use allod_messages::{
+    letters::moving,
+    rights::{correct_path, path},
+    things::{ME, field_label},
+};
+use itertools::chain;
 use maud::{Markup, html};
 
 use crate::{
-    computer::letters::moving,
     framework::{
-        FormData, Holding, Lent, PageContext, PageError, PageResult, Routes, Tab, bdi, company, covers, go, own_detail,
-        own_details, parts::*, take_back_path, texts, time,
+        Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, chosen,
+        company, company_path, go, late, parts::*, take_back_path, time,
     },
-    screens::{editing::write, today::address_fields},
+    rights::new::request_path,
+    screens::today::address_fields,
 };
 
-/// What a move changes.
-const FIELDS: [&str; 3] = ["street", "postcode", "city"];
+const PATH: &str = "/move";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/move", first, change).get("/move/sent", sent)
+    Routes::new().get_post("/move", show, act)
 }
 
-fn paths() -> [String; 3] {
-    FIELDS.map(|field| format!("{ME}/{field}"))
-}
-
-/// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
-async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>, PageError> {
-    let home = context.items_if_any(ReadFields::new(["address/home"])).await?;
-    let name = |field: &FieldJson| things::parts(&field.path).2.to_owned();
-    let lines = home.iter().filter(|line| FIELDS.contains(&name(line).as_str()));
-    let is_same = lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own.value == line.value));
-    Ok(paths().into_iter().chain(lines.filter(|_| is_same).map(|line| line.path.clone())).collect())
-}
-
-/// The address as one line.
-fn address(mine: &[FieldJson]) -> String {
-    let fields = mine.iter().filter(|field| paths().contains(&field.path));
-    of_fields(&locale(), fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
-}
-
-/// The companies that have some of the address: those that are kept up to date, and the names of the others.
-fn holders(lent: &Lent, paths: &[String]) -> (Vec<Holding>, Vec<String>) {
-    let is_moved = |selector: &str| paths.iter().any(|path| covers(selector, path));
-    let following = lent.following().having(is_moved);
-    let peers = lent.having(is_moved).into_iter().map(|holding| holding.peer);
-    let others = peers.filter(|peer| following.binary_search_by(|other| other.peer.cmp(peer)).is_err()).collect();
-    (following, others)
-}
-
-fn keep_the_old(peers: &[String]) -> Markup {
-    html! { @if !peers.is_empty() { p { (locale().about_all("page-move-old", &texts(peers))) } } }
-}
-
-async fn first(context: PageContext) -> PageResult {
-    form(&context, &FormData::default()).await
-}
-
-async fn form(context: &PageContext, sent: &FormData) -> PageResult {
-    let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
-    let paths = moved(context, &mine).await?;
-    let (now, (holders, left)) = (address(&mine), holders(&lent, &paths));
-    let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let by_letter = moving::choices(context, &following, own_detail(&mine, "country"), sent).await?;
-    context.question(Tab::Today, "page-move-title").show(html! {
-        (back("/", "page-place-today"))
-        div.top {
-            h1 { (say("page-move-title")) }
-            p.lead hidden[now.is_empty()] {
-                (say("page-move-now")) " "
-                @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
-            }
+/// The item that stays on Today until the move is done.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    if matches!(reader.call(ShowMove::new().brief(true)).await?.stage, MoveStage::Unplanned | MoveStage::Done) {
+        return Ok(Vec::new());
+    }
+    let view = reader.call(ShowMove::new()).await?;
+    if !view.stage.is_pending() && view.open().next().is_none() {
+        return Ok(Vec::new());
+    }
+    let (title, status) = (moving::title(&view, lang()), moving::status(&view));
+    let only_waits = view.stage == MoveStage::Waiting && view.open().next().is_none();
+    let mut item = Item::new(if only_waits { Rank::Ends } else { Rank::Waits }, title.clone(), PATH, status.clone())
+        .action(PATH, if view.stage.is_on_hold() { "moving-review" } else { "moving-open" })
+        .cause(format!("{:?}", view.stage))
+        .lasting();
+    // What is left after the move has no deadline, and must not stand above a bill that has one.
+    if let Some(day) = view.day.filter(|_| !view.stage.has_moved()) {
+        item = item.deadline(day.0);
+        if view.stage != MoveStage::Waiting {
+            item = item.end(msg!("moving-planned-for", date = locale().date_text(day.0)));
         }
-        (context.form("/move", html! {
-            div.part { (address_fields(FIELDS.map(|name| sent.one(name)))) (moving::day(sent)) }
-            section.part hidden[holders.is_empty() && left.is_empty()] {
-                h2 { (msg!("page-move-who", count = holders.len())) }
-                (ledger(context.paged(&holders), |one| dated_row(bdi(&one.peer), locale().until(one.until))))
-                (context.pager(holders.len()))
-                (keep_the_old(&left))
-                @if let Some(holding) = holders.first() {
-                    @let path = if holders.len() == 1 {
-                        take_back_path(&holding.peer, &paths)
-                    } else {
-                        "/companies".to_owned()
-                    };
-                    p { (say("page-move-not-know")) " " (link_to(path, "page-move-take-back")) }
+    }
+    let is_news = view.stage.is_on_hold() || view.stage.has_moved();
+    Ok(vec![if is_news { item.notice(title, status) } else { item }])
+}
+
+/// What stands below the person's own details, where the address can also be edited by hand.
+pub async fn below_details(context: &PageContext) -> Result<Markup, PageError> {
+    let view = context.call(ShowMove::new().brief(true)).await?;
+    if !view.stage.is_pending() {
+        return Ok(link_line(PATH, "page-move-link"));
+    }
+    let line = if view.stage.is_on_hold() { say(moving::status(&view)) } else { say("moving-by-hand") };
+    Ok(note(link_to(PATH, moving::title(&view, lang())), line))
+}
+
+async fn show(context: PageContext) -> PageResult {
+    screen(&context, &FormData::default()).await
+}
+
+async fn act(mut context: PageContext, sent: FormData) -> PageResult {
+    match change(&context, &sent).await {
+        Ok(view) if view.stage == MoveStage::Cancelled && view.items.is_empty() => {
+            Ok(context.done("/", moving::title(&view, lang())))
+        }
+        Ok(view) if sent.has("who") && view.open().next().is_some() => Ok(go("/move#todo")),
+        Ok(_) => Ok(go(PATH)),
+        Err(error) => {
+            context.said = Some(late(context.refusal(&error)?));
+            screen(&context, &sent).await
+        }
+    }
+}
+
+async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, ClientError> {
+    if let Some(who) = sent.some("who") {
+        let tick: Option<MoveTick> = sent.some("tick").map(chosen).transpose()?;
+        return context.try_call(TickMove::new(who).tick(tick)).await;
+    }
+    match sent.one("do") {
+        "cancel" => context.try_call(CancelMove::new()).await,
+        "confirm" => context.try_call(PlanMove::new()).await,
+        "add" => {
+            let id = context.try_call(AddCompany::new(sent.one("company"))).await?.who.id;
+            context.try_call(NoteCompany::new(&id, [ADDRESS_PATH])).await?;
+            context.try_call(TickMove::new(id)).await
+        }
+        _ => {
+            let lines = chain(MAIN_LINES, FURTHER_LINES).map(|name| (name.to_owned(), sent.one(name).to_owned()));
+            let plan = PlanMove::new().address(AddressLines::from_iter(lines)).on(sent.one("on"));
+            context.try_call(plan.lang(lang().as_str())).await
+        }
+    }
+}
+
+/// `sent` is a form that was refused.
+async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
+    let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
+    let (stage, followers) = (view.stage, followers(context, &view).await?);
+    let (current, is_lent) = (address_line(&view.current), !view.in_state(&[State::Follows]).is_empty());
+    context.screen(Tab::Today, "moving-title").show(html! {
+        div.top {
+            h1 { (moving::title(&view, lang())) }
+            @if stage != MoveStage::Unplanned { (lead_line(moving::status(&view))) }
+        }
+        @if !current.is_empty() || stage.is_pending() {
+            dl.record {
+                @if !current.is_empty() {
+                    (detail("moving-current", html! {
+                        @if is_lent { mark.yours { (current) } } @else { span.yours { (current) } }
+                    }))
+                }
+                @if stage.is_pending() {
+                    (detail("moving-new", html! { span.yours { (address_line(&view.pending)) } }))
                 }
             }
-            (by_letter)
-            (submit_or("page-move-do", "/", "page-not-now"))
-        }))
+        }
+        @if stage == MoveStage::Unplanned {
+            (context.form(PATH, html! {
+                section.part { (subheading("moving-new")) (fields(&view, sent)) }
+                (followers)
+                (submit_or("moving-plan", "/", "page-not-now"))
+            }))
+        } @else if stage.is_on_hold() {
+            (followers)
+            (context.part_form(PATH, html! {
+                (paragraph(moving::effect(&view, lang())))
+                (hidden_field("do", "confirm"))
+                (submit("moving-confirm"))
+            }))
+            (changes(context, &view, sent))
+        } @else if stage == MoveStage::Waiting {
+            (paragraph(moving::effect(&view, lang())))
+            (changes(context, &view, sent))
+            (followers)
+            (checklist(context, &view, sent))
+        } @else {
+            (followers)
+            (checklist(context, &view, sent))
+            (changes(context, &view, sent))
+        }
     })
 }
 
-async fn change(mut context: PageContext, sent: FormData) -> PageResult {
-    let paths = moved(&context, &own_details(&context).await?).await?;
-    let fields = Vec::from_iter(paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))));
-    // Half an address would send somebody's parcel to a street in another city.
-    let is_partial = fields.iter().any(|(_, value)| value.is_empty());
-    if is_partial || moving::lacks_day(&context, &sent).await? {
-        context.said = Some(say(if is_partial { "page-move-whole" } else { "letter-move-which-day" }));
-        return form(&context, &sent).await;
-    }
-    write(&context, &fields, "/move/sent").await?;
-    moving::write(&context, &sent).await?;
-    Ok(go("/move/sent"))
+/// Whether the form with the address came back.
+fn is_back(sent: &FormData) -> bool {
+    chain(MAIN_LINES, ["on"]).any(|name| sent.has(name))
 }
 
-async fn sent(context: PageContext) -> PageResult {
-    let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
+/// The fields for the new address and the day. A further line is asked for if either address has it.
+fn fields(view: &MoveJson, sent: &FormData) -> Markup {
+    let mut planned = view.pending.clone();
+    planned.extend(view.day.filter(|_| view.stage.is_pending()).map(|day| ("on".to_owned(), day.into())));
+    if let Some(country) = view.current.get("country") {
+        planned.entry("country".to_owned()).or_insert_with(|| country.clone());
+    }
+    let value = |name: &str| if is_back(sent) { sent.one(name) } else { planned.get(name).map_or("", String::as_str) };
+    html! {
+        (address_fields(MAIN_LINES.map(value)))
+        @for name in FURTHER_LINES {
+            @if view.current.contains_key(name) || planned.contains_key(name) {
+                (Field::text(name, html! { (field_label(&locale(), "contact", name)) }, value(name)))
+            }
+        }
+        (Field::date("on", hinted("letter-move-day", "moving-day-hint"), value("on"))
+            .checked(is_back(sent) && !sent.has("on")))
+    }
+}
 
-    let paths = moved(&context, &mine).await?;
-    let (now, (holders, left)) = (address(&mine), holders(&lent, &paths));
-    let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
-    let peers = crate::peers::views(&context, &names).await?;
+/// The folded forms that change and cancel a pending move, or plan the next one.
+fn changes(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+    let is_pending = view.stage.is_pending();
+    let told = view.in_state(&[State::Sent, State::Told, State::Outdated]);
+    let consequences = html! {
+        @if is_pending && !told.is_empty() {
+            p.note { (msg!("moving-announced", names = some_names(told.iter().map(|task| &task.company)))) }
+        }
+        @if !view.in_state(&[State::Draft]).is_empty() { (paragraph("moving-discards")) }
+    };
+    html! {
+        div.part {
+            details open[is_back(sent)] {
+                (summary_line(if is_pending { "moving-change" } else { "moving-again" }))
+                (context.opened_form(PATH, html! {
+                    (fields(view, sent))
+                    (consequences)
+                    (submit(if is_pending { "moving-save" } else { "moving-plan" }))
+                }))
+            }
+            @if is_pending {
+                (context.folded_form("moving-cancel", PATH, "moving-cancel", html! {
+                    (hidden_field("do", "cancel"))
+                    (paragraph("moving-cancel-how"))
+                    (consequences)
+                }))
+            }
+        }
+    }
+}
+
+/// Lists those whose loan follows the address, and after the move whether each has received it.
+async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, PageError> {
+    let all = Vec::from_iter(view.items.iter().filter(|task| task.follows).map(|task| task.peer.as_text()));
+    if all.is_empty() || view.stage == MoveStage::Cancelled {
+        return Ok(html! {});
+    }
+    let (names, has_moved) = (context.paged(&all), view.stage.has_moved());
+    let peers = if has_moved { crate::peers::views(context, names).await? } else { Vec::new() };
     let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
-    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at);
-    let (by_letter, unaddressed) = moving::rows(&context, changed.max().unwrap_or_default()).await?;
-
     // No event reports that a company has received a value.
     let is_on_its_way = peers.iter().any(|peer| !has_it(peer) && peer.is_within_reach());
-    let have = peers.iter().filter(|peer| has_it(peer)).count();
-    let title = if holders.is_empty() && !by_letter.is_empty() {
-        say(msg!("letter-move-title", count = by_letter.len()))
-    } else if holders.is_empty() && !unaddressed.is_empty() {
-        say("letter-move-saved")
-    } else {
-        let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
-        say(msg!(id, have, count = holders.len()))
-    };
-    context.question(Tab::Today, "page-move-title").show(html! {
-        div.top {
-            h1 { (title) }
-            p.lead { @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } }
-        }
-        ul.ledger aria-live="polite" data-wait[is_on_its_way] {
-            @for peer in &peers {
-                li {
-                    div.row {
-                        h2.name { (company(&peer.peer)) }
-                        p.end { (if has_it(peer) { succeeded("page-moved-has") } else { say("page-moved-waits") }) }
-                    }
-                    @if !has_it(peer) && !peer.is_within_reach() {
-                        @let since = time(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
-                        p { (msg!("page-moved-away", since)) }
+    let take_back = if let [peer] = all[..] { take_back_path(peer, &view.paths) } else { "/companies".to_owned() };
+    Ok(html! {
+        section.part {
+            (subheading(if has_moved { "moving-followed" } else { "moving-followers" }))
+            ul.ledger.short aria-live="polite" data-wait[is_on_its_way] {
+                @if !has_moved { @for name in names { li { div.row { (company(name)) } } } }
+                @for peer in &peers {
+                    li {
+                        @let state = if has_it(peer) { succeeded("page-moved-has") } else { say("page-moved-waits") };
+                        (dated_row(company(&peer.peer), state))
+                        @if !has_it(peer) && !peer.is_within_reach() {
+                            @let since = time(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
+                            p { (msg!("page-moved-away", since)) }
+                        }
                     }
                 }
             }
-            @for row in unaddressed.iter().chain(&by_letter) { (row) }
-        }
-        (context.pager(holders.len()))
-        (keep_the_old(&left))
-        @for peer in &left {
-            (link_line(correct_path(peer, ME), say_about("letter-send-details", peer)))
-        }
-        (moving::public_bodies(own_detail(&mine, "country")))
-        div.actions {
-            (button_to("/", "page-back-today"))
-            @if have < names.len() { (link_to("/move/sent", "page-look-again")) }
+            (context.pager(all.len()))
+            @if !has_moved { p { (say("page-move-not-know")) " " (link_to(take_back, "page-move-take-back")) } }
         }
     })
+}
+
+fn checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+    let is_cancelled = view.stage == MoveStage::Cancelled;
+    // Further lines move up as these are dealt with.
+    let open = Vec::from_iter(view.open().take(LINES));
+    let (optional, done) =
+        (view.in_state(&[State::Optional]), view.in_state(&[State::Sent, State::Told, State::Skipped]));
+    let rows = |tasks: &[&MoveTaskJson]| ledger(tasks, |task| row(context, view, task));
+    html! {
+        div.stack #todo {
+            @for group in open.chunk_by(|one, next| one.role == next.role) {
+                @let [title, needs] = moving::role_texts(group[0].role, lang());
+                section.part { h2 { (title) } @if !is_cancelled { p.soft { (needs) } } (rows(group)) }
+            }
+            @if !is_cancelled {
+                div.part {
+                    @if open.iter().any(|task| task.who.is_some() && task.role != MoveRole::Other) {
+                        (footnote("moving-guessed"))
+                    }
+                    details open[sent.one("do") == "add"] {
+                        (summary_line("moving-add"))
+                        (context.opened_form(PATH, html! {
+                            (hidden_field("do", "add"))
+                            (Field::text("company", "moving-add-name", sent.one("company")))
+                            (second_submit("moving-add-do"))
+                        }))
+                    }
+                    @if !optional.is_empty() {
+                        (folded(msg!("moving-optional", count = optional.len()), html! {
+                            (rows(&optional[..optional.len().min(LINES)]))
+                            @if optional.len() > LINES { (link_line("/companies?has=address", "moving-optional-all")) }
+                        }))
+                    }
+                    @if !done.is_empty() { (folded(msg!("moving-done", count = done.len()), rows(&done))) }
+                }
+            }
+        }
+    }
+}
+
+fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson) -> Markup {
+    // A peer may have taken the name of another company.
+    let is_namesake = task.id.starts_with("c-") && task.who.as_ref() == Some(&task.id);
+    let name =
+        &if is_namesake { say_text(msg!("page-register-peer", name = &task.company)) } else { task.company.clone() };
+    let tick = |value: &str, text: &'static str| {
+        html! { button.plain name="tick" value=(value) { (with_unseen(text, name)) } }
+    };
+    html! {
+        div.row {
+            b {
+                @if let Some(peer) = &task.peer { (name_link(company_path(peer), name)) }
+                @else if task.who.is_some() { (name_link(company_path(&task.id), name)) }
+                @else { (bdi(name)) }
+            }
+        }
+        @if task.state != State::Untold { (paragraph(moving::state(task, view.stage))) }
+        @else if let Some(needs) = &task.needs { p { (needs) } }
+        (context.actions_form(PATH, html! {
+            (hidden_field("who", &task.id))
+            @if let Some((link, text)) = action(view, task) { (second_button_to(link, with_unseen(text, name))) }
+            @match task.state {
+                State::Sent => {}
+                State::Told | State::Skipped => (tick("", "moving-undo")),
+                _ => { (tick("told", "moving-told")) (tick("skipped", "moving-skip")) }
+            }
+        }))
+    }
+}
+
+/// The link to the next step that Allod can help with, and its text.
+fn action(view: &MoveJson, task: &MoveTaskJson) -> Option<(String, &'static str)> {
+    let request = |text: &'static str| task.request.as_deref().map(|id| (path(id), text));
+    let is_notice = task.role != MoveRole::Other;
+    match (task.state, task.peer.as_deref()) {
+        (State::Told | State::Skipped, _) => None,
+        (State::Draft, _) => request("moving-send-letter"),
+        (state, _) if state == State::Sent || view.stage == MoveStage::Cancelled => request("moving-see"),
+        (State::Paused, Some(peer)) => Some((company_path(peer), "moving-resume")),
+        _ if task.who.is_none() => None,
+        (_, Some(peer)) if view.stage.has_moved() => Some((correct_path(peer, ME), "moving-send")),
+        (State::Fixed, _) if !is_notice => None,
+        (state, _) => {
+            let form = request_path(&task.id, "rectify").with("path", ADDRESS_PATH);
+            let form = form.with("on", &String::from(view.day?)).with_some("notice", is_notice.then_some("yes"));
+            Some((
+                form.as_str().to_owned(),
+                if state == State::Unaddressed { "moving-address" } else { "moving-write" },
+            ))
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! Screens on which the person chooses the company and the right for a new request.
 
-use allod_api::{PeerJson, Url};
+use allod_api::{ADDRESS_PATH, PeerJson, Url};
 use allod_messages::rights::correct_path;
 use axum::response::Response;
 use maud::{Markup, html};
@@ -52,20 +52,26 @@ pub fn choose_right(
             }
         }
     };
+    let is_move = chosen.one("right") == "rectify" && chosen.one("path") == ADDRESS_PATH;
     context.question(Tab::Companies, "page-request-new").response(html! {
-        (back("/requests", "page-requests"))
+        @if is_move { (back("/move", "moving-title")) } @else { (back("/requests", "page-requests")) }
         form.stack method="post" action=(context.to("/requests")) data-still {
             (hidden_field("who", addressee))
             (hidden(chosen, &["draft", "path", "on"]))
-            fieldset.part {
-                (title_legend(say_about("page-request-what", who)))
-                @if chosen.one("right") != "undo" { (paragraph("page-request-law")) }
-                (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
-            }
-            fieldset.part {
-                (legend("letter-or-contract"))
-                (link_line(request_path(addressee, "cancel"), "right-cancel"))
-                (choices(&["undo"]))
+            @if is_move {
+                (headline(say_about("letter-move-tell", who)))
+                (hidden(chosen, &["right"]))
+            } @else {
+                fieldset.part {
+                    (title_legend(say_about("page-request-what", who)))
+                    @if chosen.one("right") != "undo" { (paragraph("page-request-law")) }
+                    (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
+                }
+                fieldset.part {
+                    (legend("letter-or-contract"))
+                    (link_line(request_path(addressee, "cancel"), "right-cancel"))
+                    (choices(&["undo"]))
+                }
             }
             (TextArea::new("text", hinted("letter-own-words", "letter-own-words-hint"), chosen.one("text"))
                 .max_length(1000))
@@ -76,7 +82,7 @@ pub fn choose_right(
                 (link_line(correct_path(&peer.peer, "contact/me"), say_about("letter-send-details", who)))
             }
             @let send = if peer.is_some() { "page-request-send" } else { "letter-show" };
-            (submit_or(send, "/requests/new", "page-request-other"))
+            @if is_move { (submit(send)) } @else { (submit_or(send, "/requests/new", "page-request-other")) }
         }
     })
 }

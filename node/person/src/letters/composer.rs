@@ -14,7 +14,7 @@ use itertools::{Itertools, chain};
 /// What a rectification tells the company.
 pub enum Correction {
     Value { path: String, value: String },
-    Moved { old: Option<String> },
+    Moved { new: String, old: Option<String> },
 }
 
 /// Writes one letter.
@@ -72,8 +72,8 @@ impl<'c> Composer<'c> {
                     self.facts.insert("name", label(path, self.lang));
                     self.add_with("value", value.clone());
                 }
-                Correction::Moved { old } => {
-                    self.facts.insert("new", self.sender.address.join(", "));
+                Correction::Moved { new, old } => {
+                    self.facts.insert("new", new.clone());
                     self.facts.extend(moving.as_ref().map(|moving| ("day", long_date(moving.day.0, self.lang))));
                     self.add(if moving.is_some() { "moved_on" } else { "moved" });
                     if let Some(old) = old {

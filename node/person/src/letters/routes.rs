@@ -24,6 +24,7 @@ use super::{
     cancellations::letter_contracts,
     composer::{Composer, Correction, recipient, within_limits},
     listing::{described, find, today},
+    move_plan::Plan,
     own_reply::{hold_attachment, preview_reply, send_reply},
     replies::set_reply_aside,
     sending::send_letter,
@@ -93,10 +94,17 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     let (sender, company, has_address) = parties(&api, &new.who).await?;
     let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
     let (on, by) = (typed_day(&new.on, lang)?, new.contract.as_ref().and_then(|contract| contract.by));
-    let (notice, moving) = (notice(&new, &api, &sender, &company).await?, moving(&new, &company, on)?);
+    let is_move = new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH];
+    let plan = if is_move { Plan::to_announce(&api).await? } else { None };
+    let moving = if is_move { moving(&new, &company, on.or(plan.as_ref().map(|plan| plan.day)))? } else { None };
+    let notice = notice(&new, &api, &sender, &company).await?;
     let WriteLetter { right, paths, text, law, dry_run, request, return_address, .. } = new;
     let law = law.unwrap_or_else(|| law::proposed(&sender.country, &sender.postcode, lang));
-    let corrections = if right == RightWord::Rectify { corrections(&api, &sender, &paths).await? } else { Vec::new() };
+    let corrections = match plan {
+        Some(plan) => vec![plan.correction(store::former_address(&api).await?)],
+        None if right == RightWord::Rectify => corrections(&api, &sender, &paths).await?,
+        None => Vec::new(),
+    };
     if law::needs_text(law, right) && text.trim().is_empty() && corrections.is_empty() {
         return Err(LetterRefusal::NeedsText { right: right.word().to_owned() }.into());
     }
@@ -164,9 +172,6 @@ async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &Company
 
 /// A company with a contract gets a notice, which must name the day.
 fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<Option<LetterMove>, LetterRefusal> {
-    if new.right != RightWord::Rectify || new.paths != [ADDRESS_PATH] {
-        return Ok(None);
-    }
     let number = number_at(new, company);
     match (MoveRole::of(company), day) {
         (MoveRole::Other, None) => Ok(None),
@@ -203,7 +208,7 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<
         if path == ADDRESS_PATH && sender.address.is_empty() {
             return Err(LetterRefusal::NoAddress {}.into());
         } else if path == ADDRESS_PATH {
-            all.push(Correction::Moved { old: store::former_address(api).await? });
+            all.push(Correction::Moved { new: sender.address.join(", "), old: store::former_address(api).await? });
         } else if path.contains('/') {
             let fields = sender::fields(api, path).await?.into_iter().filter(|field| !field.path.ends_with("/id"));
             all.extend(fields.map(|field| Correction::Value { value: sender::written(&field), path: field.path }));
@@ -294,7 +299,7 @@ fn reply_to_file<'p>(
     }
 }
 
-fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
+pub(super) fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
     let written = typed::written(Type::Date, text, lang);
     match Day::parse(written.as_deref().unwrap_or(text)) {
         None if !text.is_empty() => Err(LetterRefusal::BadDay { text: excerpt(text) }),

@@ -16,7 +16,7 @@ use allod_messages::{
         contracts,
         coverage::covered,
         law::{self, LAWS},
-        moving::Group,
+        moving::public_bodies,
         standing,
     },
 };
@@ -199,14 +199,14 @@ fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
         {
             let moving = Some(LetterMove { day: day("2027-03-15"), role, number: "N-7".to_owned() });
             let request = Proceeding { moving, lang: lang.into(), ..sent(law, RightWord::Rectify, "2027-01-04") };
-            let text = first_letter(&request, &[Correction::Moved { old: None }]);
+            let text = first_letter(&request, &[Correction::Moved { new: String::new(), old: None }]);
             let cites = ["rticle", "§"].iter().any(|word| text.contains(word));
             assert_eq!((cites, text.contains("N-7")), (role == MoveRole::Other, role != MoveRole::Other), "{text}");
             assert!(text.contains("15 ") && !text.contains('{'), "{text}");
         }
     }
     for country in ["France", "Deutschland", "UK", "USA", ""] {
-        assert!(Group::all(Vec::new(), country, Lang::French).iter().any(|group| !group.bodies.is_empty()));
+        assert!(!public_bodies(country, Lang::French).is_empty());
     }
 }
 

@@ -47,8 +47,10 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     [("#street", "8 rue des Glycines"), ("#postcode", "69003"), ("#city", "Lyon")]
         .iter()
         .for_each(|(id, text)| browser.fill(id, text));
+    browser.run("document.querySelector('#on').value = '2024-01-15'");
     browser.look("move");
-    step("main button", "in a letter", "move-sent");
+    step("main button", "Your address has changed", "move-checklist");
+    step("#todo a.button", "about your move", "move-letter");
 }
 
 #[test]
@@ -76,7 +78,8 @@ fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
     go("/contracts");
     browser.awaits("main", "You gave notice");
     browser.look("cancel-renews");
+    ana.does("rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on 2099-02-01 --yes");
     go("/move");
-    browser.awaits("legend", "Your bank");
+    browser.awaits("#todo h2", "Your bank");
     browser.look("move-contracts");
 }

@@ -216,8 +216,10 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     is_refused("request Ondelle rectify address", &both);
 
     let mut page = page_of(&ana);
-    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&letter=Ondelle&letter=Perrin");
-    has(&page.get("/move/sent").body, &["No letter yet", "Your letter is ready"]);
+    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15");
+    page.submit("/move", "/move", "do=add&company=Ondelle");
+    page.submit("/move", "/requests", "who=Perrin&right=rectify&path=address");
+    has(&page.get("/move").body, &["No letter yet", "Your letter is ready"]);
     let form = page.get("/requests/new?who=Ondelle&right=rectify&path=address").body;
     has(&form, &both);
     assert!(!form.contains(" \" checked"), "no guess is ticked: {form}");
@@ -225,7 +227,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     has(&page.submit("/requests", "/requests", sent).body, &["only addresses it to a recipient you've confirmed"]);
     assert_eq!(ana.items("rights").len(), 2);
     assert_eq!(page.submit("/requests", "/requests", &format!("{sent}&guess=contact@ondelle.example+")).status, 303);
-    assert!(!page.get("/move/sent").body.contains("No letter yet"));
+    assert!(!page.get("/move").body.contains("No letter yet"));
     assert_eq!(moves(&world, &ana, "Ondelle"), "contact@ondelle.example");
 }
 

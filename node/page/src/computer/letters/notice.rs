@@ -205,7 +205,7 @@ fn moved(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJ
     let title = say_text(msg!("letter-move-tell", peer = &company.company));
     let number = chosen.one_or("number", company.number.as_text());
     context.question(Tab::Companies, &title).show(html! {
-        (back("/move/sent", "page-move-title"))
+        (back("/move", "moving-title"))
         form.part method="post" action=(context.to(PATH)) data-still {
             h1 { (title) }
             (hidden(chosen, &["who", "draft", "right"]))

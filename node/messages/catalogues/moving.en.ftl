@@ -1,0 +1,116 @@
+## Moving house: where the move stands.
+
+moving-title = Moving house
+moving-title-waiting = You’re moving on { $date }
+moving-title-held = Your move is on hold
+moving-title-moved = Your address has changed
+moving-title-done = Your move is complete
+moving-title-cancelled = Your move is cancelled
+moving-left = { $count ->
+    [0] There’s no one left to tell.
+    [1] There’s one item left on your moving checklist.
+   *[other] There are { $count } items left on your moving checklist.
+ }
+moving-left-cancelled = { $count ->
+    [0] There’s no one left to tell.
+    [1] One organisation may still think you’re moving.
+   *[other] { $count } organisations may still think you’re moving.
+ }
+moving-restored = You restored a backup, and your plans may have changed since it was made. Your address won’t change until you confirm the move.
+moving-edited = Your address was edited after you planned this move. Allod won’t replace it until you confirm the move.
+moving-open = Open the checklist
+moving-review = Review my move
+moving-planned-for = planned for { $date }
+moving-by-hand = If you edit your address here, it changes straight away, and you’ll need to confirm your move again.
+moving-effect = Your address changes on { $date }, or the first time Allod is running and unlocked after that. Until then, the new one isn’t lent to anyone and only appears in letters about your move.
+moving-effect-now = Your moving date is { $date }, so your address will change as soon as you confirm.
+
+## Planning, changing and cancelling.
+
+moving-current = Current address
+moving-new = New address
+moving-day-hint = Your address changes on this date, or the first time Allod is running and unlocked after it. Until then, you can postpone or cancel. If you enter today or an earlier date, it changes now.
+moving-followers = Who gets your new address automatically
+moving-followed = Updated automatically
+moving-plan = Save my move
+moving-confirm = Confirm my move
+moving-change = Change the date or address
+moving-save = Save changes
+moving-again = Plan another move
+moving-cancel = Cancel my move
+moving-cancel-how = You’ll keep your current address.
+moving-announced = Already told about your move: { $names }. They’ll go back on your checklist, so you can tell them what’s changed.
+moving-discards = Letters about this move that aren’t marked as sent will be discarded.
+
+## The checklist.
+
+moving-my-bank = The bank you have your current account with
+moving-my-employer = Your employer or pension provider
+moving-my-insurer = Your home insurer
+moving-my-energy = Your energy and water suppliers
+moving-guessed = Allod guessed these groups from your payments. Open a company to correct its category.
+moving-is-untold = Not told yet.
+moving-is-unaddressed = No letter yet. Allod needs to know where to send it.
+moving-is-draft = Your letter is ready to send.
+moving-is-outdated = You’ve changed the date or address since you told them.
+moving-is-misled = You told them you were moving. Let them know you’re staying.
+moving-is-paused = Your loan is paused, so they won’t get your new address until you resume it.
+moving-is-fixed = They still have your old address, because your loan doesn’t update.
+moving-is-fixed-later = Your loan won’t give them your new address. You can send it once you’ve moved.
+moving-is-optional = They may have your address.
+moving-is-following = Your loan keeps them up to date.
+moving-is-sent = You sent them your new address.
+moving-is-told = You told them yourself.
+moving-is-skipped = You marked this as not needed.
+moving-address = Add a recipient
+moving-write = Write the letter
+moving-send-letter = Review and send
+moving-send = Send my new address
+moving-see = See what you sent
+moving-resume = Review the loan
+moving-told = I told them myself
+moving-skip = Not needed
+moving-undo = Undo
+moving-add = Add your bank or another company to write to
+moving-add-name = Company name
+moving-add-do = Add to my checklist
+moving-optional = Others you may want to tell ({ $count })
+moving-optional-all = See everyone who may have your address
+moving-done = Done ({ $count })
+
+## Errors.
+
+moving-half-address = Enter the street, postcode and city, so no one gets an incomplete address.
+    .try = allod rights moving --street STREET --postcode POSTCODE --city CITY --on DATE
+moving-long-line = Each line of the address can have up to { $most } characters.
+    .try = a shorter address
+moving-needs-day = Enter your moving date.
+    .try = the same command with --on DATE
+moving-of-company = Only a person can plan a move.
+    .try = allod me --change
+moving-already = This is already your address in Allod, so the change can’t be postponed or cancelled. Change back to your old address first.
+    .try = allod me --change
+moving-none = You don’t have a move planned.
+    .try = allod rights moving
+moving-not-listed = { $who } isn’t on your moving checklist.
+    .try = allod rights moving
+
+## The terminal.
+
+moving-ask = Save this move?
+moving-how-plan = To plan your move: allod rights moving --street STREET --postcode POSTCODE --city CITY --on DATE
+moving-how-write = To write to a company: allod rights request COMPANY rectify address --number NUMBER
+moving-how-tick = If you told them yourself: allod rights moving --told WHO
+moving-how-change = To postpone, use --on DATE. To cancel, use --cancel. Editing your address yourself puts the move on hold.
+moving-how-confirm = To go ahead: allod rights moving --confirm
+help-rights-moving = Plans a house move, and shows who you still need to tell
+help-rights-moving-street = Your new street, with the house and flat number
+help-rights-moving-postcode = Your new postcode
+help-rights-moving-city = Your new town or city
+help-rights-moving-country = Your new country, if you’re moving abroad
+help-rights-moving-on = The date your address changes; changing it discards unsent letters
+help-rights-moving-confirm = Go ahead with a move that’s on hold
+help-rights-moving-told = Tick off someone you told yourself
+help-rights-moving-skip = Tick off someone who doesn’t need to know
+help-rights-moving-undo = Remove a tick
+help-rights-moving-cancel = Cancel the move and discard its unsent letters

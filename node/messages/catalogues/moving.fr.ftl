@@ -1,0 +1,116 @@
+## Moving house: where the move stands.
+
+moving-title = Déménagement
+moving-title-waiting = Vous déménagez le { $date }
+moving-title-held = Votre déménagement est en attente
+moving-title-moved = Votre adresse a changé
+moving-title-done = Votre déménagement est terminé
+moving-title-cancelled = Votre déménagement est annulé
+moving-left = { $count ->
+    [0] Vous n’avez plus personne à prévenir.
+    [1] Il reste une démarche sur votre liste.
+   *[other] Il reste { $count } démarches sur votre liste.
+ }
+moving-left-cancelled = { $count ->
+    [0] Vous n’avez plus personne à prévenir.
+    [1] Un organisme croit peut-être encore que vous déménagez.
+   *[other] { $count } organismes croient peut-être encore que vous déménagez.
+ }
+moving-restored = Vous avez restauré une sauvegarde, et vos projets ont pu changer entre-temps. Votre adresse ne changera pas sans votre confirmation.
+moving-edited = Votre adresse a été modifiée depuis que vous avez prévu ce déménagement. Allod ne la remplacera pas sans votre confirmation.
+moving-open = Ouvrir la liste
+moving-review = Revoir mon déménagement
+moving-planned-for = prévu le { $date }
+moving-by-hand = Si vous modifiez votre adresse ici, elle change tout de suite, et il faudra confirmer à nouveau votre déménagement.
+moving-effect = Votre adresse changera le { $date }, ou dès qu’Allod sera ensuite lancé et déverrouillé. D’ici là, la nouvelle n’est prêtée à personne et ne figure que dans les lettres qui annoncent le déménagement.
+moving-effect-now = Le déménagement étant daté du { $date }, votre adresse changera dès votre confirmation.
+
+## Planning, changing and cancelling.
+
+moving-current = Adresse actuelle
+moving-new = Nouvelle adresse
+moving-day-hint = Votre adresse change à cette date, ou dès qu’Allod est ensuite lancé et déverrouillé. D’ici là, vous pouvez reporter ou annuler. Avec la date du jour ou une date passée, elle change tout de suite.
+moving-followers = Qui recevra automatiquement votre nouvelle adresse
+moving-followed = Mise à jour automatique
+moving-plan = Enregistrer mon déménagement
+moving-confirm = Confirmer mon déménagement
+moving-change = Modifier la date ou l’adresse
+moving-save = Enregistrer les modifications
+moving-again = Prévoir un autre déménagement
+moving-cancel = Annuler mon déménagement
+moving-cancel-how = Vous garderez votre adresse actuelle.
+moving-announced = Déjà au courant du déménagement : { $names }. Votre liste vous rappellera de signaler ce changement.
+moving-discards = Les lettres sur ce déménagement qui ne sont pas notées comme envoyées seront abandonnées.
+
+## The checklist.
+
+moving-my-bank = La banque de votre compte courant
+moving-my-employer = Votre employeur ou votre caisse de retraite
+moving-my-insurer = Votre assurance habitation
+moving-my-energy = Vos fournisseurs d’énergie et d’eau
+moving-guessed = Allod a deviné ces groupes d’après vos paiements. Ouvrez la page d’une entreprise pour corriger sa catégorie.
+moving-is-untold = À prévenir.
+moving-is-unaddressed = Pas encore de lettre : il manque le destinataire.
+moving-is-draft = Votre lettre est prête à partir.
+moving-is-outdated = Vous avez modifié la date ou l’adresse depuis votre annonce.
+moving-is-misled = Vous avez annoncé votre déménagement. Signalez qu’il n’aura pas lieu.
+moving-is-paused = Votre prêt est suspendu : la nouvelle adresse ne partira qu’une fois le prêt relancé.
+moving-is-fixed = Votre prêt ne suit pas les changements : il contient toujours l’ancienne adresse.
+moving-is-fixed-later = Votre prêt ne transmettra pas la nouvelle adresse. Vous pourrez l’envoyer après le déménagement.
+moving-is-optional = Cette entreprise a peut-être votre adresse.
+moving-is-following = Votre prêt suit les changements d’adresse.
+moving-is-sent = Vous avez envoyé votre nouvelle adresse.
+moving-is-told = Vous avez fait la démarche vous-même.
+moving-is-skipped = Vous avez indiqué que c’était inutile.
+moving-address = Indiquer le destinataire
+moving-write = Rédiger la lettre
+moving-send-letter = Relire et envoyer
+moving-send = Envoyer ma nouvelle adresse
+moving-see = Voir votre envoi
+moving-resume = Voir le prêt
+moving-told = J’ai prévenu moi-même
+moving-skip = Inutile
+moving-undo = Remettre à faire
+moving-add = Écrire à votre banque ou à une autre entreprise
+moving-add-name = Nom de l’entreprise
+moving-add-do = Ajouter à ma liste
+moving-optional = À prévenir si vous le souhaitez ({ $count })
+moving-optional-all = Voir toutes les entreprises qui ont peut-être votre adresse
+moving-done = Fait ({ $count })
+
+## Errors.
+
+moving-half-address = Saisissez la rue, le code postal et la ville : personne ne doit recevoir une adresse incomplète.
+    .try = allod rights moving --street RUE --postcode CODE --city VILLE --on DATE
+moving-long-line = Chaque ligne de l’adresse est limitée à { $most } caractères.
+    .try = une adresse plus courte
+moving-needs-day = Indiquez la date de votre déménagement.
+    .try = la même commande avec --on DATE
+moving-of-company = Seul un particulier peut prévoir un déménagement.
+    .try = allod me --change
+moving-already = Cette adresse est déjà la vôtre dans Allod : le changement ne peut être ni reporté ni annulé. Remettez d’abord l’ancienne.
+    .try = allod me --change
+moving-none = Aucun déménagement n’est prévu.
+    .try = allod rights moving
+moving-not-listed = { $who } ne figure pas sur votre liste.
+    .try = allod rights moving
+
+## The terminal.
+
+moving-ask = Enregistrer ce déménagement ?
+moving-how-plan = Pour prévoir votre déménagement : allod rights moving --street RUE --postcode CODE --city VILLE --on DATE
+moving-how-write = Pour écrire à une entreprise : allod rights request ENTREPRISE rectify address --number NUMÉRO
+moving-how-tick = Si vous avez prévenu vous-même : allod rights moving --told QUI
+moving-how-change = Pour reporter, utilisez --on DATE ; pour annuler, --cancel. Modifier vous-même votre adresse met le déménagement en attente.
+moving-how-confirm = Pour confirmer : allod rights moving --confirm
+help-rights-moving = Prévoit un déménagement, et montre qui il reste à prévenir
+help-rights-moving-street = La nouvelle rue, avec le numéro et l’appartement
+help-rights-moving-postcode = Le nouveau code postal
+help-rights-moving-city = La nouvelle ville
+help-rights-moving-country = Le nouveau pays, si vous partez à l’étranger
+help-rights-moving-on = La date du changement d’adresse ; la modifier abandonne les lettres non envoyées
+help-rights-moving-confirm = Confirmer un déménagement en attente
+help-rights-moving-told = Cocher une démarche que vous avez faite vous-même
+help-rights-moving-skip = Cocher une démarche inutile
+help-rights-moving-undo = Décocher une démarche
+help-rights-moving-cancel = Annuler le déménagement et abandonner ses lettres non envoyées

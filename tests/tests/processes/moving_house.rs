@@ -1,0 +1,137 @@
+//! Tests of a move that waits for its day, and of its checklist.
+
+use allod_tests::{
+    process::{Engine, Node, World, http::Http, pair},
+    real::clock::Clock,
+};
+use jiff::{Timestamp, ToSpan, tz::TimeZone};
+use serde_json::Value;
+
+use crate::{
+    backup::restored,
+    letters::{has, tenant},
+};
+
+const STREET: &str = "contact/me/street";
+const OLD: &str = "23 rue du Moulin";
+const NEW: &str = "8 rue des Glycines";
+
+fn plan(ana: &Node, days: i32) -> Value {
+    let day = Timestamp::now().to_zoned_datetime(TimeZone::system()).date().saturating_add(days.days());
+    ana.does(&format!("rights moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"))
+}
+
+fn stage(ana: &Node) -> Value {
+    ana.does("rights moving")["stage"].clone()
+}
+
+fn state(ana: &Node, company: &str) -> Value {
+    ana.items("rights moving").iter().find(|task| task["company"] == company).unwrap()["state"].clone()
+}
+
+fn page_of(node: &Node) -> Http {
+    Http::entering(node.does("open")["url"].as_str().unwrap())
+}
+
+/// Gives a node a clock that it follows from its next start.
+fn clock_of(node: &mut Node) -> Option<Clock> {
+    let (clock, environment) = Clock::beside(&node.home)?;
+    node.environment = environment;
+    Some(clock)
+}
+
+#[test]
+fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_done() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, shop, baker) = (tenant(&world), world.vendor("shop"), world.vendor("baker"));
+    let Some(clock) = clock_of(&mut ana) else { return println!("skipped: no libfaketime") };
+    pair(&ana, &shop);
+    pair(&ana, &baker);
+    ana.does("set 'contact/me/address_extra=Flat 4'");
+    ana.does("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
+    ana.does(&format!("grant baker {STREET} --purpose delivery --mode once --yes"));
+    plan(&ana, 2);
+    plan(&ana, 5);
+    assert_eq!([state(&ana, "shop"), state(&ana, "baker")], ["follows", "fixed"]);
+
+    clock.set("+3d");
+    ana.crash();
+    has(&page_of(&ana).get("/").body, &["You’re moving on"]);
+    assert!(!ana.does("export").to_string().contains("Glycines"), "no record holds it");
+    shop.awaits(STREET, "ana", OLD);
+
+    ana.kill();
+    clock.set("+6d");
+    ana.start();
+    shop.awaits(STREET, "ana", NEW);
+    assert_eq!(shop.reads("contact/me/city", "ana").unwrap(), "Lyon");
+    assert_eq!(shop.reads("contact/me/address_extra", "ana").unwrap(), "");
+    assert_eq!(ana.get("contact/me/country"), "France");
+    has(&ana.refused("rights moving --cancel").message, &["already your address"]);
+
+    let mut page = page_of(&ana);
+    has(&page.get("/move").body, &["Send my new address", "your current account"]);
+    assert_eq!(ana.does("rights request baker rectify address --yes")["via"], "allod");
+    assert_eq!(state(&ana, "baker"), "sent");
+    for task in ana.items("rights moving").iter().filter(|task| task["state"] == "untold") {
+        has(&page.get("/").body, &["moving checklist"]);
+        page.submit("/move", "/move", &format!("who={}&tick=told", task["id"].as_str().unwrap()));
+    }
+    assert!(!page.get("/").body.contains("Your address has changed"));
+    assert_eq!(stage(&ana), "done");
+    assert_eq!(ana.does("rights moving --undo Perrin")["stage"], "moved");
+}
+
+#[test]
+fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told() {
+    let world = World::new(Engine::Sled);
+    let (ana, here) = (tenant(&world), world.place().display());
+    let write = || {
+        let letter = ana.does(&format!("rights request Perrin rectify address --to {here} --yes"));
+        has(&letter.to_string(), &[&format!("my address is: {NEW}"), &format!("this address: {OLD}")]);
+        letter["request"].as_str().unwrap().to_owned()
+    };
+    has(&ana.refused("rights moving --city Lyon --on 2099-01-01 --yes").message, &["incomplete address"]);
+    plan(&ana, 10);
+    let draft = write();
+    plan(&ana, 20);
+    assert_eq!(ana.does(&format!("rights show {draft}"))["state"], "withdrawn");
+    ana.does(&format!("rights sent {}", write()));
+    assert_eq!(state(&ana, "Perrin"), "sent");
+    let mut page = page_of(&ana);
+    has(&page.get("/move").body, &["Already told about your move: <bdi>Perrin</bdi>"]);
+    plan(&ana, 30);
+    assert_eq!(state(&ana, "Perrin"), "outdated");
+
+    page.submit("/move", "/move", "do=cancel");
+    has(&page.get("/").body, &["One organisation may still think you’re moving"]);
+    ana.does("rights moving --told Perrin");
+    assert_eq!([stage(&ana), ana.get(STREET)], ["unplanned", OLD]);
+    assert!(ana.items("rights").iter().all(|letter| letter["state"] == "withdrawn"));
+}
+
+#[test]
+fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, mut back, file) = (tenant(&world), world.nowhere("back"), world.place().join("backup"));
+    let Some(clock) = clock_of(&mut ana) else { return println!("skipped: no libfaketime") };
+    plan(&ana, 2);
+    ana.does(&format!("backup {}", file.display()));
+    restored(&back, &file, &ana.phrase, Engine::Sled).good();
+    ana.does("set contact/me/city=Brest");
+    clock.set("+3d");
+    ana.crash();
+    assert_eq!([stage(&ana), ana.get(STREET), ana.get("contact/me/city")], ["edited", OLD, "Brest"]);
+    // A crash between writing the address and noting that leaves the same state.
+    ana.does(&format!("set '{STREET}={NEW}' contact/me/postcode=69003 contact/me/city=Lyon"));
+    assert_eq!(stage(&ana), "moved");
+
+    back.environment = ana.environment.clone();
+    back.start();
+    back.does("rights moving --told my-bank");
+    assert_eq!([stage(&back), back.get(STREET)], ["restored", OLD]);
+    let mut page = page_of(&back);
+    has(&page.get("/").body, &["Your move is on hold"]);
+    page.submit("/move", "/move", "do=confirm");
+    assert_eq!(back.get(STREET), NEW);
+}
