@@ -94,7 +94,8 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     };
     let (mut page, home) = (Http::entering(ana.does("open")["url"].as_str().unwrap()), format!("/requests/{id}"));
     let preview = |page: &mut Http, reply: &str, more: (&str, &str)| {
-        page.submit(&home, &format!("{home}/reply"), &parts(&[("reply", reply), ("text", "Enclosed."), more])).body
+        page.submit(&home, &format!("{home}/reply/preview"), &parts(&[("reply", reply), ("text", "Enclosed."), more]))
+            .body
     };
     let send = |page: &mut Http, form: &str| page.submit(&home, &format!("{home}/reply/send"), form).body;
     let own = || shown(&ana, &id)["letter"]["proceeding"]["own_replies"].take();

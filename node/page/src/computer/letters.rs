@@ -53,7 +53,10 @@ pub fn routes() -> Routes {
         .post("/requests/{id}/send", mail::send)
         .post("/requests/{id}/aside", mail::set_aside)
         .get("/requests/{id}/reply", replying::write)
-        .route("/requests/{id}/reply", routing::post(replying::preview).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
+        .route(
+            "/requests/{id}/reply/preview",
+            routing::post(replying::preview).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)),
+        )
         .post("/requests/{id}/reply/send", replying::send)
         .post("/requests/{id}/step", step)
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))

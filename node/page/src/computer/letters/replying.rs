@@ -130,7 +130,7 @@ async fn screen(mut context: PageContext, id: &str, draft: ReplyDraft, mut is_re
 fn form(context: &PageContext, view: &LetterJson, draft: &ReplyDraft, shown: &ReplyPreviewJson) -> Markup {
     let limit = msg!("letter-own-files-hint", megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000);
     html! {
-        form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "reply"))) {
+        form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "reply/preview"))) {
             (hidden_field("reply", &draft.reply))
             @if !shown.recipients.is_empty() {
                 (choice_group("letter-own-to", html! {
