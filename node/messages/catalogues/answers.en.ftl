@@ -1,9 +1,9 @@
 ## Computed answers.
 
 help-answers = Shows the rounded answers, such as "18 or over", that you can lend instead of your data
-help-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They're lent once and aren't proven. Whoever gets one can't see the data behind it.
+help-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They’re lent once and aren’t proven. Whoever gets one can’t see the data behind it.
 
-answers-are-computed = Everything under "answer" is computed by Allod. It can't be edited, imported or removed.
+answers-are-computed = Everything under "answer" is computed by Allod. It can’t be edited, imported or removed.
     .try = allod answers
 answers-by-name = Computed answers must be asked for and lent one at a time, without a *.
     .try = allod answers
@@ -41,8 +41,8 @@ answers-asked-once = A computed answer is lent once, so you get this month’s v
 answers-own-loan = The computed answers are a separate loan, which isn’t updated. To take it back: allod revoke { $grant }
 
 answers-unproven-label = { $label } (computed, not proven)
-answers-mention = the answer “{ $label }” (computed, not proven)
-answers-label-age-over-18 = Adult or not
+answers-mention = the computed answer “{ $label }”
+answers-label-age-over-18 = Age check
 answers-label-age-band = Age group
 answers-label-home-area = Home area
 answers-label-energy-yearly = Electricity used
@@ -81,8 +81,8 @@ answers-from-energy-night-share = Based on your hourly readings, rounded to the 
 answers-from-spend-monthly = Based on your bank statements, excluding refunds and transfers to yourself, rounded to the nearest 250.
 answers-from-income-monthly = Based on all money coming in, excluding refunds and transfers from yourself, rounded to the nearest 500.
 
-answers-place = Answers
-answers-page-title = Lend answers instead of your data
+answers-place = Computed answers
+answers-page-title = Lend a computed answer instead of your data
 answers-page-lead = Often a company only needs an answer, such as “18 or over”. It never sees the data behind it.
 answers-page-fixed = It’s been sent this month, so it can’t change until next month.
 answers-page-delicate = This one is sensitive, so you always have to approve it separately.
@@ -98,5 +98,5 @@ answers-page-fill = Fill in your details
 answers-page-import = Import a file
 answers-ask-missing = Allod doesn’t have the data for { $things }.
 answers-ask-see = See what’s missing
-answers-asking = Ask for an answer instead of the data
+answers-asking = Ask for a computed answer instead of the data
 answers-asking-how = Often “18 or over” is enough, and you don’t need a date of birth. Their own Allod computes it as of the first of the month, and it isn’t proven. An answer doesn’t change once it’s lent. Other details are still kept up to date.

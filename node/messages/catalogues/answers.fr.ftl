@@ -41,7 +41,7 @@ answers-asked-once = Une réponse calculée se prête une fois : vous la recevre
 answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod revoke { $grant }
 
 answers-unproven-label = { $label } (calculé, sans preuve)
-answers-mention = la réponse « { $label } » (calculée, sans preuve)
+answers-mention = la réponse calculée « { $label } »
 answers-label-age-over-18 = Majorité
 answers-label-age-band = Tranche d’âge
 answers-label-home-area = Zone du domicile
@@ -81,7 +81,7 @@ answers-from-energy-night-share = D’après vos relevés horaires, arrondis à 
 answers-from-spend-monthly = D’après vos relevés bancaires, sans les remboursements ni les virements à vous-même, arrondis à 250.
 answers-from-income-monthly = D’après tout l’argent reçu, sans les remboursements ni vos propres virements, arrondi à 500.
 
-answers-place = Réponses
+answers-place = Réponses calculées
 answers-page-title = Des réponses à la place de vos données
 answers-page-lead = Une entreprise n’a souvent besoin que d’une réponse, comme « 18 ans ou plus ». Elle ne voit jamais ce qui a servi au calcul.
 answers-page-fixed = Elle est partie ce mois-ci et ne changera donc pas avant le prochain.

@@ -2,21 +2,21 @@
 
 node-backup-under-way = Another backup is already in progress.
     .try = again when it has finished
-node-backup-no-room = There isn't enough space in { $home }, where the backup is prepared.
+node-backup-no-room = There isn’t enough space in { $home }, where the backup is prepared.
     .try = free up some space, then run the command again
-node-no-backup = { $path } isn't a backup of your data.
+node-no-backup = { $path } isn’t a backup of your data.
     .try = a file created by allod backup
 node-backup-newer = { $path } was made with a newer version of Allod (format { $version }).
     .try = a newer version of Allod
 node-backup-damaged = { $path } is incomplete or has been changed. Nothing was restored.
     .try = a different backup
-node-backup-wrong-phrase = These 24 words don't open { $path }.
+node-backup-wrong-phrase = These 24 words don’t open { $path }.
     .try = the 24 words you wrote down when you first set up Allod with this data
-node-backup-unread = { $path } couldn't be read: { $detail }.
+node-backup-unread = { $path } couldn’t be read: { $detail }.
     .try = another copy of the file
 cli-backup-needs-file = The backup must be saved to a file, not to stdout.
     .try = allod backup FILE
-cli-backup-no-room = There isn't enough space for { $file }.
+cli-backup-no-room = There isn’t enough space for { $file }.
     .try = a file on another disk
 
 ## Output.
@@ -33,11 +33,11 @@ restore-done = { $name } has been restored to { $home }: { $records } { $records
     [one] connection
    *[other] connections
  }, as of { $at }.
-restore-removed = Changes made after that date are missing, and anything you've removed since then is back.
+restore-removed = Changes made after that date are missing, and anything you’ve removed since then is back.
 restore-suspended = Your loans are paused. When a company is online, type: allod resume COMPANY
-restore-old-node = Don't run Allod on the old computer again, or others may stop sharing with both computers. What they lend you is usually available again after three days.
+restore-old-node = Don’t run Allod on the old computer again, or others may stop sharing with both computers. What they lend you is usually available again after three days.
 passphrase-changed = Your passphrase has been changed.
-passphrase-removed = You no longer have a passphrase. Anyone who can read Allod's folder can read all your data.
+passphrase-removed = You no longer have a passphrase. Anyone who can read Allod’s folder can read all your data.
 
 ## Help.
 
@@ -49,7 +49,7 @@ help-restore = Restores a backup into a new folder
 help-restore-file = A file saved by allod backup
 help-restore-phrase-file = Read your 24 words from this file [default: ask, or read stdin]
 help-restore-passphrase-file = Read the new passphrase from this file
-help-restore-no-passphrase = Don't use a passphrase: anyone who can read the folder can read your data
+help-restore-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
 help-restore-engine = The database to use: sled or redb [default: sled]
 help-restore-more = Allod asks for a new passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. The network settings are restored too. The exit code is 7 if the file is incomplete or has been changed.
 help-passphrase = Changes or removes your passphrase

@@ -66,7 +66,7 @@ page-label-document-received_at = Received
 ## Where a bill stands.
 
 documents-due = Due on { $due }.
-documents-was-due = It was due on { $due }, and Allod can't tell whether it was paid.
+documents-was-due = It was due on { $due }, and Allod can’t tell whether it was paid.
 documents-debited = { $guesses ->
         [0] The bill says it will be taken by direct debit, due on { $due }.
        *[other] It looks like it will be taken by direct debit, due on { $due }.
@@ -82,7 +82,7 @@ documents-was-debited = { $guesses ->
 documents-not-due-unconfirmed = It isn’t shown as due because its sender isn’t confirmed. Confirm the bill, or enter its due date yourself.
 documents-not-due-no-amount = It isn’t shown as due because it has no amount.
 documents-not-due-old = It’s no longer shown as due because its due date was more than 60 days ago.
-documents-open = Allod can't tell whether it's been paid.
+documents-open = Allod can’t tell whether it’s been paid.
 documents-left = Left to pay: { $payable }.
 documents-paid-on = Paid on { $paid }.
 documents-paid-marked = You marked it as paid.

@@ -1,6 +1,6 @@
 ## Errors.
 
-watching-bad-breach = A report must say what leaked and what happened, and the leak's start date can't be in the future.
+watching-bad-breach = A report must say what leaked and what happened, and the leak’s start date can’t be in the future.
     .try = allod breach --help
 
 ## Output.
@@ -15,23 +15,23 @@ watching-ask = { $count ->
        *[other] Send “{ $text }” to { $count } people?
     }
 watching-told = Your report has reached { $peers }.
-watching-queued = It hasn't reached { $peers } yet. Allod will keep trying, but tell them another way too.
+watching-queued = It hasn’t reached { $peers } yet. Allod will keep trying, but tell them another way too.
 watching-untold = Nothing was sent to { $peers }.
-watching-authority = Allod doesn't notify your data protection authority. You may have to do this within 72 hours of finding out about the leak.
+watching-authority = Allod doesn’t notify your data protection authority. You may have to do this within 72 hours of finding out about the leak.
 watching-none = No company has reported a data leak.
 watching-reported = { $peer } reported a data leak ({ $when }): “{ $text }”
 watching-things = Someone else may have { $things }.
 watching-loans = Loans affected: { $loans }
 watching-since = The leak began on { $day }.
 watching-advice-messages = Be wary of calls and messages that seem to come from { $peer }. Never give anyone a code or password.
-watching-advice-bank = Tell your bank, and check your statements for payments you don't recognise.
+watching-advice-bank = Tell your bank, and check your statements for payments you don’t recognise.
 watching-advice-identity = Look out for contracts taken out in your name. If you find one, take this report to the police.
 watching-advice-others = Tell the people whose details you lent.
 watching-take-back = To take it back: { $line }
 watching-access = To ask what data it holds on you: allod rights request { $name } access
 watching-erase = To ask it to delete that data: allod rights request { $name } erase
-watching-close = When you've dealt with it: allod breaches done { $id }
-watching-done = Allod won't remind you about this leak again. The report stays in your history.
+watching-close = When you’ve dealt with it: allod breaches done { $id }
+watching-done = Allod won’t remind you about this leak again. The report stays in your history.
 watching-unusual = More than usual: { $peer } used your details { $count } times in { $month }. The usual number is { $usual } a month.
 watching-question = You used my data { $count } times in { $month }, compared with { $usual } in a typical month. When did you use it, what did you use it for, and who received it?
 watching-ask-why = To ask why: { $line }
@@ -49,7 +49,7 @@ page-leak-loans = Loans affected
 page-leak-loan = Lent on { $day }, { $purpose }
 page-leak-do = What you can do
 page-leak-take-back = Take these details back.
-page-leak-stays = { $peer } won't get anything new after that. You can't take back what has already leaked.
+page-leak-stays = { $peer } won’t get anything new after that. You can’t take back what has already leaked.
 page-leak-access = Ask { $peer } what data it holds on you.
 page-leak-erase = Ask { $peer } to delete it.
 page-leak-done = I’ve dealt with it
@@ -63,8 +63,8 @@ page-why-send = Send question
 help-breach = Reports a data leak to everyone whose details it affects
 help-breach-selectors = What leaked, such as contact/me/email
 help-breach-since = When the leak began [otherwise everyone who has ever lent it is told]
-help-breach-text = What happened, the possible consequences, what you've done about it and who to contact
+help-breach-text = What happened, the possible consequences, what you’ve done about it and who to contact
 help-breach-dry-run = Only show who is affected
 help-breaches = Shows the data leaks companies have reported, and what you can do
 help-breaches-done = Marks a report as dealt with
-help-breaches-done-id = The report's id
+help-breaches-done-id = The report’s id

@@ -1,12 +1,12 @@
 ## Errors.
 
-node-no-folder = { $folder } isn't a folder that Allod can open.
+node-no-folder = { $folder } isn’t a folder that Allod can open.
     .try = allod collect add FOLDER, or allod import FILE for one file
-node-not-collected = Allod isn't reading the folder { $folder }.
+node-not-collected = Allod isn’t reading the folder { $folder }.
     .try = allod collect list
-node-not-given-up = { $file } isn't one of the files that Allod gave up on.
+node-not-given-up = { $file } isn’t one of the files that Allod gave up on.
     .try = allod collect list
-node-too-many-folders = Allod is already reading { $most } folders and can't add any more.
+node-too-many-folders = Allod is already reading { $most } folders and can’t add any more.
     .try = allod collect remove FOLDER
 
 ## Output.
@@ -17,7 +17,7 @@ collect-added = Allod is now reading the files in { $folder }, including any new
  }
 collect-removed = Allod has stopped reading { $folder }. Anything already imported from it is kept.
 collect-none = Allod isn’t reading any folders. To add one: allod collect add FOLDER
-collect-unreadable = { $folder } can't be opened right now. Allod will read it again when it's available.
+collect-unreadable = { $folder } can’t be opened right now. Allod will read it again when it’s available.
 collect-why-lent = { $file } is on hold because a company would get something from it.
 collect-why-question = { $file } is on hold because Allod isn’t sure how to read it.
 collect-by-hand = To import it anyway: allod import { SHELL($file) }

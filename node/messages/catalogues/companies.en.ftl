@@ -14,24 +14,24 @@ node-bad-company-detail = { $what ->
 node-company-connected = { $name } is connected to you, so it stays on your list.
     .try = allod forget { $name }
 node-several-companies = { $sort ->
-    [both] "{ $name }" matches two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anyone can use a company's name, so Allod keeps them separate.
+    [both] "{ $name }" matches two entries: { $other } is the company on your list, and { $peer } is a connection with that name. Anyone can use a company’s name, so Allod keeps them separate.
    *[other] "{ $name }" matches several entries: { $fits }.
  }
-    .try = type { $other } or { $peer } instead of the name. If they're the same company: allod companies merge { $peer } { $other }
+    .try = type { $other } or { $peer } instead of the name. If they’re the same company: allod companies merge { $peer } { $other }
 node-same-company = These are already the same company: { $name }.
     .try = allod companies
-node-merges-no-company = { $name } isn't connected as a company, so it can't be merged with one.
+node-merges-no-company = { $name } isn’t connected as a company, so it can’t be merged with one.
     .try = allod peers rename { $name } NAME
-node-not-merged = You haven't made any corrections to { $name }, so there's nothing to undo.
+node-not-merged = You haven’t made any corrections to { $name }, so there’s nothing to undo.
     .try = allod companies corrections
-node-list-not-fetched = The list couldn't be downloaded from { $from }: { $fault ->
-    [status] the site doesn't offer it.
+node-list-not-fetched = The list couldn’t be downloaded from { $from }: { $fault ->
+    [status] the site doesn’t offer it.
     [redirected] the site redirects to another site.
     [too-large] it is too large.
-   *[other] the site can't be reached.
+   *[other] the site can’t be reached.
  }
     .try = download it in your browser, then allod companies update --from FILE
-node-not-a-list = Allod can't read { $from } as a list from datenanfragen.de or the CNIL.
+node-not-a-list = Allod can’t read { $from } as a list from datenanfragen.de or the CNIL.
     .try = allod companies update
 companies-set-missing = Choose what to set: --category or --contract.
     .try = allod companies set "Corner Shop" --category groceries
@@ -120,7 +120,7 @@ companies-your-phone = your phone number
 companies-your-address = your address
 companies-your-birthday = your date of birth
 companies-your-bank_account = your bank account
-import-from-mail = Get your emails to see which companies know you
+import-from-mail = Get your emails to see which companies have your data
 import-how-mail =
     Connect your mailbox, and skip the other steps. On the page, choose Connect a mailbox. In a terminal: allod mail add ADDRESS
     If you’d rather not, get a file. With Gmail, go to takeout.google.com. Select only Mail, and download the archive when it’s ready.
@@ -132,9 +132,9 @@ import-how-mail =
 help-companies = Lists the companies that have your data, and how Allod knows
 help-companies-has = Only those that have or may have this: address, email, phone, or a detail like contact/me/city
 help-companies-show = Shows what one company has, and where your letters go
-help-companies-show-who = The company's name or its domain
+help-companies-show-who = The company’s name or its domain
 help-companies-add = Adds a company, or changes where your letters to it go
-help-companies-add-name = The company's name
+help-companies-add-name = The company’s name
 help-companies-add-email = Its email address for questions about your data
 help-companies-add-address = Its postal address
 help-companies-add-web = Its website, or its request form
@@ -142,21 +142,21 @@ help-companies-add-contract-email = Its email address for cancelling a contract 
 help-companies-add-contract-address = Its postal address for the same purposes
 help-companies-add-number = Your customer or contract number with it
 help-companies-note = Notes what a company has
-help-companies-note-who = The company's name or its domain
+help-companies-note-who = The company’s name or its domain
 help-companies-note-what = address, email, phone, a detail like contact/me/city, or your own words in quotation marks
-help-companies-note-not = It doesn't have these: removes your note or Allod's guess
+help-companies-note-not = It doesn’t have these: removes your note or Allod’s guess
 help-companies-remove = Removes a company from your list until you add it again
-help-companies-remove-who = The company's name or its domain
+help-companies-remove-who = The company’s name or its domain
 help-companies-merge = Merges two entries for the same company, after explaining what will change
 help-companies-merge-who = A name, a domain or an id
 help-companies-merge-into = The entry whose name and address are kept
 help-companies-merge-yes = Merges them without asking
 help-companies-reset = Undoes all your corrections to a company or a payee
-help-companies-reset-who = The company's name or its domain
+help-companies-reset-who = The company’s name or its domain
 help-companies-find = Searches the public list of companies, on this computer
 help-companies-find-text = Part of its name or domain
 help-companies-update = Downloads the public list of companies from datenanfragen.de
-help-companies-update-from = A copy of that list or the CNIL's; the word cnil downloads the CNIL's list of French organisations
+help-companies-update-from = A copy of that list or the CNIL’s; the word cnil downloads the CNIL’s list of French organisations
 help-companies-discover = Finds companies in your emails and payments
 help-companies-discover-file = An mbox file, a ZIP archive that contains one, or an email program’s folder
 
@@ -239,8 +239,8 @@ page-register-add-web = A form on its website
 page-register-add-do = Add company
 page-register-new = { $name } is new to your list of companies
 page-register-news = { $count ->
-    [one] A new company knows you
-   *[other] { $count } new companies know you
+    [one] A new company has your data
+   *[other] { $count } new companies have your data
  }
 page-having-title = { $count ->
     [one] One company has
@@ -274,11 +274,11 @@ page-find-no-payments = Import a bank statement too
 page-find-do = Find companies
 page-find-by-name = Search by name
 page-find-no-mail = Allod didn’t find any emails in this file. Nothing has changed.
-page-found-see = See which companies know you
+page-found-see = See which companies have your data
 page-found-companies = { $count ->
     [0] Allod hasn’t found any companies yet
-    [one] One company knows you
-   *[other] { $count } companies know you
+    [one] One company has your data
+   *[other] { $count } companies have your data
  }
 page-found-companies-lead = This comes from your emails and payments. No company is told that you looked.
 page-found-paid = Found in your payments
@@ -372,11 +372,11 @@ page-same-not = No, keep them separate
 
 ## Newsletters.
 
-help-companies-unsubscribe = Unsubscribes from a company's newsletters, if its emails offer a way to do so
-help-companies-unsubscribe-who = The company's name or its domain
+help-companies-unsubscribe = Unsubscribes from a company’s newsletters, if its emails offer a way to do so
+help-companies-unsubscribe-who = The company’s name or its domain
 help-companies-unsubscribe-yes = Unsubscribes without asking
 unsubscribe-title = Newsletters
-unsubscribe-list = To stop newsletters from { $sender }, Allod will send a request to the website { $host }.
+unsubscribe-list = To stop newsletters from { $sender }, Allod will contact the website { $host }.
 unsubscribe-learns = The website will know which subscription is ending, and will see this computer’s IP address.
 unsubscribe-ask = Unsubscribe from { $name }?
 unsubscribe-do = Unsubscribe
@@ -389,10 +389,10 @@ unsubscribe-goes-on = { $name } is still emailing you
 unsubscribe-goes-on-why = You unsubscribed from { $sender } on { $day }. An email that looks like advertising arrived on { $last }.
 unsubscribe-object = Object to its advertising
 unsubscribe-notice = A company is still emailing you after you unsubscribed.
-node-not-unsubscribed = { $host } didn't confirm that you are unsubscribed: { $fault ->
+node-not-unsubscribed = { $host } didn’t confirm that you are unsubscribed: { $fault ->
     [status] it refused the request.
-    [redirected] it redirects to another page, which Allod doesn't follow.
-    [not-allowed] it isn't a public site, so Allod sent nothing.
-   *[other] it can't be reached.
+    [redirected] it redirects to another page, which Allod doesn’t follow.
+    [not-allowed] it isn’t a public site, so Allod sent nothing.
+   *[other] it can’t be reached.
  }
     .try = again later, or object by letter: allod rights request "{ $name }" object

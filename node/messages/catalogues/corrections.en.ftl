@@ -7,7 +7,7 @@ node-no-payment = No payment in your totals has the id "{ $id }".
 node-no-category = Allod has no category "{ $name }". The categories are: { $known }.
     .try = allod companies set WHO --category groceries
 node-renames-to-a-peer = Another entry is called { $name }, and one of the two is a connection. Renaming would merge them and send your requests there.
-    .try = choose another name, or if they're the same company: allod companies merge { $who } { $name }
+    .try = choose another name, or if they’re the same company: allod companies merge { $who } { $name }
 
 ## What was corrected, for the terminal and the page.
 

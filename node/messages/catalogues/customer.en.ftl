@@ -46,7 +46,7 @@ page-serve-ask-partly = They said yes to some of it.
 page-serve-ask-declined = They said no.
 page-serve-ask-withdrawn = Withdrawn.
 page-serve-withdraw = Withdraw the request
-page-serve-withdrawn = You withdrew the request.
+page-serve-withdrawn = You withdrew your request for details.
 page-serve-records = Your records about them
 page-serve-records-more = Only { $count } are shown here. You’ll find the rest in <a href="/data">Records</a>.
 page-serve-given = given to them
@@ -96,7 +96,7 @@ page-serve-all-send = { $count ->
         [one] Send it to one customer
        *[other] Send it to { $count } customers
     }
-page-serve-all-last = Your request from { $day }
+page-serve-all-last = Your request for details from { $day }
 page-serve-all-running = Asked so far: { $count }. You can leave this page. Allod will continue, even after a restart.
 page-serve-all-stopped = The disk was full, so Allod stopped. Asked so far: { $count }. Free up some space and send the same request again. No one will get it twice.
 
@@ -182,7 +182,7 @@ page-serve-site-proven = { $site } confirms who you are. Your customers will see
 page-serve-site-denied = { $site } doesn’t confirm who you are yet. The file is missing, or it’s the wrong one.
 page-serve-site-unchecked = { $site } didn’t respond over HTTPS. Check the spelling and try again later.
 page-serve-site-other = Use a different website
-page-serve-site-remove = Remove the proof
+page-serve-site-remove = Remove verification
 page-serve-site-remove-what = Your customers will see a warning until you verify a website again.
 
 # What a person does from a company's screen.

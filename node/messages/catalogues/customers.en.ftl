@@ -154,7 +154,7 @@ downloads-no-values = No lent values.
 downloads-due = Delete it.
 downloads-delete = Delete the file { $file }
 downloads-why = You downloaded it on { $day }. It contains data about { $people } that you’re no longer allowed to keep. Delete any copies and printouts too.
-downloads-say-gone = The file is gone
+downloads-say-gone = I’ve removed the file
 downloads-notice = Delete a file you downloaded
 downloads-notice-why = It contains customer data that you’re no longer allowed to keep.
 

@@ -2,9 +2,9 @@
 
 domain-only-companies = Only a company can verify a website. Verifying yours would let companies recognise you.
     .try = allod domain check --help
-domain-bad = "{ $name }" isn't a website name. If the name has accents, use its xn-- form.
+domain-bad = "{ $name }" isn’t a website name. If the name has accents, use its xn-- form.
     .try = allod domain prove shop.example
-domain-none = You haven't added a website.
+domain-none = You haven’t added a website.
     .try = allod domain prove --help
 
 ## Output.
@@ -14,35 +14,35 @@ domain-today = Its website is { $site }, checked today.
 domain-proven = Its website is { $site }, checked on { $day }.
 domain-stale = Its website is { $site }, not checked since { $day }.
 domain-denied = Be careful: it says { $site } is its website, but that site doesn’t confirm this.
-domain-gone = Be careful: it no longer proves that { $site } is its website. It was last verified on { $day }.
+domain-gone = Be careful: { $site } can no longer be verified as its website. It was last verified on { $day }.
 domain-names-none = It hasn’t given a website that can be checked.
 domain-silent = The website it gave didn’t respond. Allod will try again.
 domain-own-proven = Your customers see “{ $site }, checked today”. Keep this file at { $url }
 domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
 domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
 domain-own-next = Until then, your customers may see a warning. Once the file is in place, check it: allod domain
-domain-own-outdated = The file on your website doesn't list your current addresses. Publish this one so customers can find you after a move.
-domain-remove-ask = Your customers will see a warning until you verify a website again. Remove the proof?
+domain-own-outdated = The file on your website doesn’t list your current addresses. Publish this one so customers can find you after a move.
+domain-remove-ask = Your customers will see a warning until you verify a website again. Remove verification?
 domain-removed = You no longer have a verified website. Remove the old key from the file on your site too.
 
 ## Events.
 
 event-domain-named = { $peer } has given a website, which Allod will check
-event-peer-unreached = { $peer } couldn't be reached, so Allod is looking for its addresses on { $id }
+event-peer-unreached = { $peer } couldn’t be reached, so Allod is looking for its addresses on { $id }
 event-domain-gone = { $peer } no longer proves that { $id } is its website
 
 ## The page.
 
 page-domain-name = It calls itself “{ $name }”.
-page-domain-lost = { $peer } no longer proves who it is
+page-domain-lost = { $peer } can no longer be verified
 page-domain-notice = Nothing more will be lent to it unless you say yes.
 page-domain-again = Check again
 
 ## Help.
 
-help-domain = Verifies your company's website, or checks another company's
-help-domain-prove = Prints the file to publish on your website, and checks that it's there
+help-domain = Verifies your company’s website, or checks another company’s
+help-domain-prove = Prints the file to publish on your website, and checks that it’s there
 help-domain-prove-name = The website, such as shop.example
-help-domain-check = Checks a company's website now; Allod also does this every week
-help-domain-check-who = The company's name
+help-domain-check = Checks a company’s website now; Allod also does this every week
+help-domain-check-who = The company’s name
 help-domain-remove = Removes the proof and its key; the next proof gets a new key

@@ -7,7 +7,7 @@
 
 ambiguous-id = Several ids start with "{ $beginning }": { $fits }.
     .try = type one more character
-unknown-purpose = Allod doesn't recognise the purpose "{ $word }". Closest matches: { $nearest }.
+unknown-purpose = Allod doesn’t recognise the purpose "{ $word }". Closest matches: { $nearest }.
     .try = --purpose with one of these
 text-too-long = The { $what ->
     [reason] reason
@@ -24,11 +24,11 @@ other-sides-step = Only the other side can do this with { $id }.
     .try = allod { $verb } --help
 too-many-cases = You already have { $most } of these open with { $peer }, which is the limit.
     .try = allod { $verb }
-too-much-to-say = That's too much to send at once. Nothing was done.
+too-much-to-say = That’s too much to send at once. Nothing was done.
     .try = sending less at a time
-disk-full = The disk is full. This change wasn't saved.
+disk-full = The disk is full. This change wasn’t saved.
     .try = free up some space, then try again
-store-failed = Allod couldn't write to its database and is stopping. This change wasn't saved.
+store-failed = Allod couldn’t write to its database and is stopping. This change wasn’t saved.
     .try = allod doctor
 damaged = The database is damaged.
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
@@ -39,7 +39,7 @@ busy = Allod is too busy right now.
 
 ## Refusals of the program around the engine.
 
-node-no-home = Allod isn't set up in { $home } yet.
+node-no-home = Allod isn’t set up in { $home } yet.
     .try = allod init
 node-home-exists = Allod is already set up in { $home }.
     .try = the same command with another --home; to change your name, edit config.toml there and restart Allod
@@ -52,19 +52,19 @@ node-home-open-to-others = Other users of this computer can open { $path } ({ SY
    *[unix] mode { $mode }
  }).
     .try = { HIDE($bare-path) }
-node-home-of-another = { $home } belongs to another user ({ $owner }). Allod would create files there that its owner can't open.
+node-home-of-another = { $home } belongs to another user ({ $owner }). Allod would create files there that its owner can’t open.
     .try = the same command as that user{ SYSTEM() ->
     [windows] {""}
    *[unix] , without sudo
  }
-node-caller-unknown = This system doesn't tell Allod which user is connecting to its page, so the page stays closed.
+node-caller-unknown = This system doesn’t tell Allod which user is connecting to its page, so the page stays closed.
     .try = { SYSTEM() ->
     [linux] mount /proc, or use the commands, which work without the page: allod --help
    *[other] use the commands, which work without the page: allod --help
  }
-node-home-newer = This data was saved by a newer version of Allod (format { $version }). It hasn't been changed.
+node-home-newer = This data was saved by a newer version of Allod (format { $version }). It hasn’t been changed.
     .try = a newer version of Allod
-node-home-io = { $path } couldn't be read or written: { $detail }.
+node-home-io = { $path } couldn’t be read or written: { $detail }.
     .try = allod doctor
 node-home-moved = { $home } was moved, replaced or removed while Allod was running, so Allod stopped.
     .try = move it back, then allod run
@@ -72,7 +72,7 @@ node-too-few-files = This process can only have { $allowed } files open at once.
     .try = raise the limit (ulimit -n), then try again
 node-already-running = Allod is already running with this data (process { $process }).
     .try = allod status
-node-bad-settings = { $path } can't be read: { $why }.
+node-bad-settings = { $path } can’t be read: { $why }.
     .try = correct the file; allod --home OTHER init writes an example
 node-settings-gone = { $path } is missing. Your keys are still there.
     .try = copy that file from another Allod folder, and set store.engine to its previous value
@@ -80,42 +80,42 @@ node-socket-path-too-long = The path { $path } is too long for a socket. The lim
     .try = allod --home with a shorter path
 node-secrets-would-be-logged = SSLKEYLOGFILE is set, so the keys for all connections would be written to that file.
     .try = env -u SSLKEYLOGFILE allod run
-node-bad-listen = "{ $address }" isn't an address Allod can listen on.
+node-bad-listen = "{ $address }" isn’t an address Allod can listen on.
     .try = the format /ip4/0.0.0.0/tcp/PORT or /ip4/0.0.0.0/udp/PORT/quic-v1, with your usual port; a host name goes in --announce
-node-bad-announce = "{ $address }" isn't an address that others can connect to.
+node-bad-announce = "{ $address }" isn’t an address that others can connect to.
     .try = the format /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1, with the host name or address and the port they see
 node-too-many-announced = Allod can announce at most { $most } addresses.
     .try = fewer --announce options; one host name can cover several addresses
 node-own-port-taken = Another program on this computer is already listening on port { $port }. A company needs to keep the same port because its customers connect to it.
     .try = stop that program; ss -tulpn sport = :{ $port } shows which one it is
-node-network-failed = The network couldn't start: { $why }.
+node-network-failed = The network couldn’t start: { $why }.
     .try = in --listen or config.toml, keep the port and use 0.0.0.0 as the address; an external address goes in --announce
 node-port-taken = Another program on this computer is already listening on port { $port }.
     .try = allod run --listen { $listen }
 node-no-vault = Your key file (vault) is missing from { $home }.
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
-node-vault-damaged = Your key file is damaged and wasn't opened.
+node-vault-damaged = Your key file is damaged and wasn’t opened.
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
-node-vault-newer = Your key file was saved by a newer version of Allod (format { $version }). It hasn't been changed.
+node-vault-newer = Your key file was saved by a newer version of Allod (format { $version }). It hasn’t been changed.
     .try = a newer version of Allod
-node-wrong-passphrase = That isn't the right passphrase.
+node-wrong-passphrase = That isn’t the right passphrase.
     .try = again, or allod passphrase --from-phrase with your 24 words
-node-wrong-phrase = These 24 words don't unlock your data.
+node-wrong-phrase = These 24 words don’t unlock your data.
     .try = the 24 words you wrote down when you set up this data
 node-bad-phrase = { $fault ->
     [word-count] Allod needs 24 words, but you entered { $number }.
-    [unknown-word] Word { $number } isn't in Allod's list. Check the spelling.
+    [unknown-word] Word { $number } isn’t in Allod’s list. Check the spelling.
     [checksum] One of these 24 words is wrong, or two are in the wrong order.
    *[too-long] This text is too long to be your 24 words.
  }
     .try = the 24 words that allod init showed you, in the same order
-node-no-passphrase = Allod is locked and can't ask for your passphrase without a terminal.
+node-no-passphrase = Allod is locked and can’t ask for your passphrase without a terminal.
     .try = allod run --passphrase-file FILE
-node-passphrase-file = The passphrase file { $path } can't be read: { $detail }.
+node-passphrase-file = The passphrase file { $path } can’t be read: { $detail }.
     .try = --passphrase-file with a UTF-8 file you have permission to read
-node-too-little-memory = There isn't enough memory to check your passphrase. It needs { $kib } KiB.
+node-too-little-memory = There isn’t enough memory to check your passphrase. It needs { $kib } KiB.
     .try = close another program, then try again
-node-bad-name = You can't use that name. It must be 1 to { $most } bytes long, with no slashes, and can't start like an id (a-, g-).
+node-bad-name = You can’t use that name. It must be 1 to { $most } bytes long, with no slashes, and can’t start like an id (a-, g-).
     .try = --name with a short name
 node-bad-passphrase = { $fault ->
     [empty] The passphrase is empty.
@@ -125,26 +125,26 @@ node-bad-passphrase = { $fault ->
     .try = a sentence you can remember
 node-weak-passphrase = That passphrase is too easy to guess. Use at least 10 characters, ideally several words, and avoid common passwords.
     .try = a sentence of your own, or these random words: { $suggestion }
-node-no-passphrase-set = You haven't set a passphrase.
+node-no-passphrase-set = You haven’t set a passphrase.
     .try = allod passphrase
-node-clock-before-1970 = This computer's clock is set to a date before 1970, so Allod can't run.
+node-clock-before-1970 = This computer’s clock is set to a date before 1970, so Allod can’t run.
     .try = set the clock, then try again
 node-other-store = { $path } says "{ $wanted }", but this data uses "{ $found }".
     .try = engine = "{ $found }" in that file
-node-store-damaged = The database is damaged and wasn't opened: { $detail }.
+node-store-damaged = The database is damaged and wasn’t opened: { $detail }.
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
-node-store-io = The database couldn't be read or written: { $detail }.
+node-store-io = The database couldn’t be read or written: { $detail }.
     .try = allod doctor
 node-outcome-unknown = { $cause ->
     [full] The disk is full, and Allod is stopping.
     [shard] Allod is no longer serving its shard and is stopping.
-   *[other] Allod couldn't write to the disk and is stopping.
-    } It doesn't know whether this change was saved.
+   *[other] Allod couldn’t write to the disk and is stopping.
+    } It doesn’t know whether this change was saved.
     .try = { $cause ->
         [shard] on the machine now serving the shard, check whether the change was saved (allod grants, allod log)
        *[other] allod doctor; then start Allod again and check whether the change was saved (allod grants, allod log)
      }
-node-no-room-to-start = Allod can't start because the disk is full.
+node-no-room-to-start = Allod can’t start because the disk is full.
     .try = stop any program that keeps filling the disk, free up some space, then allod run
 node-stopped-full = Allod stopped because the disk is full.
     .try = stop any program that keeps filling the disk, free up some space, then allod run
@@ -152,13 +152,13 @@ node-import-cut-short = The disk filled up during the import, so it may be incom
     .try = free up some space, then run the same import again; nothing is imported twice
 node-stopping = Allod is stopping.
     .try = allod run
-node-standby = This Allod is on standby for shard { $shard } and won't respond until it takes over.
+node-standby = This Allod is on standby for shard { $shard } and won’t respond until it takes over.
     .try = the same command on the machine serving the shard; to see what this one is doing: allod status
 node-standby-without-shard = Only a home whose store is in PostgreSQL can run as a standby.
     .try = allod run; or create a standby home: allod store join --url-file FILE --secret-file FILE --shard 0
 node-shard-written = Another Allod is serving shard { $shard } right now.
     .try = to take over when it stops or fails: allod run --standby
-node-database-awaited = The database hasn't confirmed anything for { $seconds } seconds. Until it does, Allod won't respond to anyone, because another Allod may have taken over.
+node-database-awaited = The database hasn’t confirmed anything for { $seconds } seconds. Until it does, Allod won’t respond to anyone, because another Allod may have taken over.
     .try = again in a few seconds; if this continues, check the database and its replica
 node-shard-left = This Allod is no longer serving shard { $shard } and is stopping.
     .try = the same command on the machine now serving the shard
@@ -166,15 +166,15 @@ node-engine-fault = Allod stopped because of an internal problem: { $detail }.
     .try = allod doctor
 node-no-route = The control API has nothing at { $path }.
     .try = /v1/openapi.json
-node-no-method = { $path } exists, but doesn't support this method.
+node-no-method = { $path } exists, but doesn’t support this method.
     .try = /v1/openapi.json
-node-bad-body = The body isn't the expected JSON: { $why }.
+node-bad-body = The body isn’t the expected JSON: { $why }.
     .try = /v1/openapi.json
 node-bad-parameter = The parameter "{ $name }" { $why }.
     .try = /v1/openapi.json
 node-body-too-large = The request is larger than { $most } bytes.
     .try = several smaller requests
-node-too-slow = The request didn't arrive within { $seconds } { $seconds ->
+node-too-slow = The request didn’t arrive within { $seconds } { $seconds ->
     [one] second
    *[other] seconds
  }.
@@ -183,22 +183,22 @@ node-too-many-watchers = { $most } programs are already watching Allod, which is
     .try = close one of them
 node-other-user = Only the user who started Allod can use it.
     .try = the same command as that user
-node-bad-time = "{ $text }" isn't a recognised date and time.
+node-bad-time = "{ $text }" isn’t a recognised date and time.
     .try = RFC 3339, for example 2026-12-31T18:00:00Z
 node-internal = Allod had an internal problem: { $what }.
     .try = allod doctor
 
 ## What the command line itself refuses.
 
-cli-not-running = Allod isn't running for { $home }.
+cli-not-running = Allod isn’t running for { $home }.
     .try = allod run
-cli-no-node-here = Allod isn't set up in { $home } yet.
+cli-no-node-here = Allod isn’t set up in { $home } yet.
     .try = allod init
 cli-not-yours = The data in { $home } belongs to another user.
     .try = the same command as that user
-cli-socket-failed = The control socket in { $home } can't be used: { $why }.
+cli-socket-failed = The control socket in { $home } can’t be used: { $why }.
     .try = allod doctor
-cli-node-silent = Allod in { $home } didn't respond within { $seconds } { $seconds ->
+cli-node-silent = Allod in { $home } didn’t respond within { $seconds } { $seconds ->
     [one] second
    *[other] seconds
  }.
@@ -209,52 +209,52 @@ cli-node-stopped = Allod has stopped.
     .try = allod run
 cli-fault = This command had an internal problem: { $why }.
     .try = again, and report it if it keeps happening
-cli-output-failed = The output couldn't be written: { $why }. The command may have worked anyway.
+cli-output-failed = The output couldn’t be written: { $why }. The command may have worked anyway.
     .try = free up some space, then allod log
-cli-question-unseen = Allod didn't ask you to confirm because the output is closed, so you couldn't have seen the question.
+cli-question-unseen = Allod didn’t ask you to confirm because the output is closed, so you couldn’t have seen the question.
     .try = the same command, with its output shown on screen
-cli-no-home-directory = Allod can't find your home folder.
+cli-no-home-directory = Allod can’t find your home folder.
     .try = allod --home DIR
-cli-no-such-file = The file { $path } doesn't exist.
+cli-no-such-file = The file { $path } doesn’t exist.
     .try = another path
-cli-no-such-directory = The folder { $path } doesn't exist. Nothing was written.
+cli-no-such-directory = The folder { $path } doesn’t exist. Nothing was written.
     .try = mkdir { $path }, or another path
-cli-file-exists = { $path } already exists. It wasn't overwritten.
+cli-file-exists = { $path } already exists. It wasn’t overwritten.
     .try = another name
-cli-file-is-ours = Allod keeps your data in { $path }. It wasn't overwritten.
+cli-file-is-ours = Allod keeps your data in { $path }. It wasn’t overwritten.
     .try = a file in another folder
-cli-no-space = The disk is full, so { $path } wasn't saved.
+cli-no-space = The disk is full, so { $path } wasn’t saved.
     .try = free up some space, then try again
-letter-font-lacks = The PDF can't display { $letters }, so it shows a code in brackets instead. The email and plain text versions are correct.
-cli-file-failed = { $path } couldn't be read or written: { $why }.
+letter-font-lacks = The PDF can’t display { $letters }, so it shows a code in brackets instead. The email and plain text versions are correct.
+cli-file-failed = { $path } couldn’t be read or written: { $why }.
     .try = another path
-cli-needs-yes = This command needs your confirmation and can't ask for it without a terminal.
+cli-needs-yes = This command needs your confirmation and can’t ask for it without a terminal.
     .try = the same command with --yes
 cli-not-confirmed = Nothing was done.
     .try = again, if you change your mind
-cli-no-terminal = Allod is locked and can't ask for your passphrase without a terminal.
+cli-no-terminal = Allod is locked and can’t ask for your passphrase without a terminal.
     .try = the same command with --passphrase-file FILE
-cli-no-new-passphrase = Allod needs a new passphrase and can't ask for it without a terminal.
+cli-no-new-passphrase = Allod needs a new passphrase and can’t ask for it without a terminal.
     .try = the same command with { $option } FILE, or with --no-passphrase
-cli-passphrases-differ = The passphrases don't match.
+cli-passphrases-differ = The passphrases don’t match.
     .try = again
-cli-bad-time = "{ $text }" isn't a date or time you can use with { $option }.
+cli-bad-time = "{ $text }" isn’t a date or time you can use with { $option }.
     .try = 30d, 2026-12-31 or 2026-12-31T18:00:00Z
-cli-bad-duration = "{ $text }" isn't a duration you can use with { $option }.
+cli-bad-duration = "{ $text }" isn’t a duration you can use with { $option }.
     .try = 10s, 10m, 24h, 30d or 1y
-cli-bad-cursor = "{ $cursor }" isn't a position in this list.
+cli-bad-cursor = "{ $cursor }" isn’t a position in this list.
     .try = the same command without --after
 
 ## What the operating system says.
 
-system-not-there = it doesn't exist
-system-not-allowed = you don't have permission to open it
-system-is-folder = it's a folder
-system-no-folder = part of its path isn't a folder
+system-not-there = it doesn’t exist
+system-not-allowed = you don’t have permission to open it
+system-is-folder = it’s a folder
+system-no-folder = part of its path isn’t a folder
 system-read-only = the disk is read-only
 system-full = the disk is full
 system-port-taken = another program is using that port
-system-no-address = this computer doesn't have that address
+system-no-address = this computer doesn’t have that address
 system-hung-up = the other side closed it
 system-cut-short = it ends unexpectedly
 
@@ -262,13 +262,13 @@ system-cut-short = it ends unexpectedly
 
 cli-no-verb = You need to enter a command.
     .try = allod --help
-cli-unknown-verb = There's no "{ $verb }" command.
+cli-unknown-verb = There’s no "{ $verb }" command.
     .try = { $help }
-cli-unknown-verb-near = There's no "{ $verb }" command. Did you mean { $nearest }?
+cli-unknown-verb-near = There’s no "{ $verb }" command. Did you mean { $nearest }?
     .try = { $help }
-cli-unknown-option = "{ $option }" isn't expected here.
+cli-unknown-option = "{ $option }" isn’t expected here.
     .try = { $help }
-cli-unknown-option-near = "{ $option }" isn't expected here. Did you mean { $nearest }?
+cli-unknown-option-near = "{ $option }" isn’t expected here. Did you mean { $nearest }?
     .try = { $help }
 cli-missing = { $command } needs { $what ->
     [path] a path
@@ -287,19 +287,19 @@ cli-missing = { $command } needs { $what ->
     .try = { $example }
 cli-option-needs-value = { $option } needs a value.
     .try = { $help }
-cli-bad-option-value = "{ $value }" can't be used with { $option }.
+cli-bad-option-value = "{ $value }" can’t be used with { $option }.
     .try = { $help }
-cli-bad-option-word = "{ $value }" can't be used with { $option }. Choose from: { $valid }.
+cli-bad-option-word = "{ $value }" can’t be used with { $option }. Choose from: { $valid }.
     .try = { $help }
 cli-option-twice = { $option } can only be used once.
     .try = { $help }
-cli-options-conflict = { $option } and { $other } can't be used together.
+cli-options-conflict = { $option } and { $other } can’t be used together.
     .try = { $help }
 cli-too-many-values = There are too many values for { $option }.
     .try = { $help }
-cli-not-utf8 = An argument isn't UTF-8.
+cli-not-utf8 = An argument isn’t UTF-8.
     .try = { $help }
-cli-wrong-usage = This command can't be used that way.
+cli-wrong-usage = This command can’t be used that way.
     .try = { $help }
 
 ## Frames.
@@ -333,14 +333,14 @@ told-offline = { $peers } { $count ->
    *[other] are offline. This will stay queued until they
  } can be reached, directly or through a market, so leave Allod running.
 told-unanswered = { $peers } { $count ->
-    [one] is online but hasn't confirmed this yet.
-   *[other] are online but haven't confirmed this yet.
+    [one] is online but hasn’t confirmed this yet.
+   *[other] are online but haven’t confirmed this yet.
  }
-told-suspended = { $peer } won't get this: your data was restored, so your loans to them are paused.
+told-suspended = { $peer } won’t get this: your data was restored, so your loans to them are paused.
     .try = allod resume { $peer }
-told-older-copy = { $peer } won't get this: your data is older than the version they last saw, so sharing with them has stopped.
+told-older-copy = { $peer } won’t get this: your data is older than the version they last saw, so sharing with them has stopped.
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
-told-forked = { $peer } won't get this: your histories don't match, so sharing with them has stopped.
+told-forked = { $peer } won’t get this: your histories don’t match, so sharing with them has stopped.
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 no-end = no end date
 
@@ -367,7 +367,7 @@ column-kind = Kind
 column-last-delivery = Last sent
 column-last-problem = Last problem
 column-last-use = Last used
-column-lease = If you're offline, readable until
+column-lease = If you’re offline, readable until
 column-log-mine = Entries sent
 column-log-theirs = Entries received
 column-mode = Mode
@@ -448,23 +448,23 @@ help-value-command = COMMAND
 help-other-commands = To list all commands, including those for companies: allod help all
 help-first-steps = To get started, run allod open, which shows Allod in your browser. Without a browser, run allod init and allod run, then allod me and allod invite in another window. For a quick tour: allod demo
 help-json = With --json: { $keys }
-    A key marked ? may be missing or null. Human-readable text may change between versions. The JSON doesn't: keys are only ever added.
-help-exit-codes = Exit codes: 0 done (or waiting for someone who is offline), 1 failed, 2 incorrect usage, 3 Allod isn't running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged data or mismatched histories, 8 no response, 130 Ctrl-C. Unknown codes mean failure.
+    A key marked ? may be missing or null. Human-readable text may change between versions. The JSON doesn’t: keys are only ever added.
+help-exit-codes = Exit codes: 0 done (or waiting for someone who is offline), 1 failed, 2 incorrect usage, 3 Allod isn’t running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged data or mismatched histories, 8 no response, 130 Ctrl-C. Unknown codes mean failure.
 
 help-any-help = Show this help; --help shows more than -h
 help-any-version = Show the version
-help-any-home = The folder that holds your data [default: ALLOD_HOME, or your system's data folder]
+help-any-home = The folder that holds your data [default: ALLOD_HOME, or your system’s data folder]
 help-any-json = Print JSON: results on stdout, failures on stderr
-help-any-lang = The language: en or fr [default: your system's]
+help-any-lang = The language: en or fr [default: your system’s]
 help-any-limit = Show at most N items
 help-any-after = Continue a list: use the `next` value from the previous page
 help-any-yes = Answer yes to every question
 help-any-passphrase-file = Read the passphrase from this file
 help-any-peer = A company or person, as named in allod peers
 help-any-from = Show what this company or person lends you
-help-any-purpose = What it's for: delivery, payment, care, identity, marketing… or a W3C DPV term
+help-any-purpose = What it’s for: delivery, payment, care, identity, marketing… or a W3C DPV term
 help-any-until = When it ends: a duration (30d), a date (end of that day) or RFC 3339
-help-any-mode = follow (later versions too), once (this version), reference (requested each time it's read) [default: follow]
+help-any-mode = follow (later versions too), once (this version), reference (requested each time it’s read) [default: follow]
 help-any-terms = The terms to lend under, as named in allod terms [otherwise your default terms]
 help-any-name = What you want to call them
 help-any-ask = The id of a request for details, or its first few characters

@@ -1,6 +1,6 @@
 ## Errors.
 
-cli-unknown-event = "{ $event }" isn't an event. The events are: { $events }.
+cli-unknown-event = "{ $event }" isn’t an event. The events are: { $events }.
     .try = --until with one of these
 
 ## Output.

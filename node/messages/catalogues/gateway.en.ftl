@@ -7,20 +7,20 @@ keys-unknown = No key has the name or id { $name }.
 keys-bad-name = A key name must be 1 to { $most } bytes long, on one line.
     .try = allod keys add site --scope connect
 keys-bad-scope = { $has-word ->
-        [yes] "{ $word }" isn't a scope.
+        [yes] "{ $word }" isn’t a scope.
        *[no] A key needs a scope.
     } The scopes are connect, ask, feed, give, rights, offers, metrics and read:PURPOSE.
     .try = allod keys add crm --scope feed read:delivery
-keys-too-many = You already have { $most } keys. That's the limit.
+keys-too-many = You already have { $most } keys. That’s the limit.
     .try = allod keys remove KEY
 system-is-mirror = The name "mirror" is reserved for the copy in PostgreSQL, which has its own commands and no keys.
     .try = allod mirror --help
 gateway-no-person = No customer has the id { $id }.
     .try = the full "person" value from GET /v1/people, which starts with c-
-give-empty = There's nothing to give: the record has no values.
+give-empty = There’s nothing to give: the record has no values.
     .try = again with at least one value
 give-taken = { $record } already exists, and is about someone else or no one. Nothing was changed.
-    .try = a different id, or see who it's about: allod list { $record }
+    .try = a different id, or see who it’s about: allod list { $record }
 give-refused = { $peer } has refused records of the kind { $kind }. Nothing was changed.
     .try = if they have changed their mind: allod grant { $peer } '{ $kind }/*/NAME' --purpose service --mode give
 give-own-details = { $record } is for your company’s own details, and can’t be given this way. Nothing was changed.
@@ -32,30 +32,30 @@ node-company-conflict = Another shard changed { $sort ->
         [domain] the domain
         [mirror] the mirror
        *[other] the same item
-    } first, so your change wasn't applied.
+    } first, so your change wasn’t applied.
     .try = check its current state, and make your change again if you still want it
-node-company-not-shared = This shard doesn't have the company's keys and systems yet, because shard 0 hasn't run since it was moved.
+node-company-not-shared = This shard doesn’t have the company’s keys and systems yet, because shard 0 hasn’t run since it was moved.
     .try = on a shard 0 machine: allod run
-node-company-unread = The database didn't return the data shared by the company's shards. Nothing was changed.
-    .try = again when the database is responding; to see why it isn't: allod doctor
-node-company-unconfirmed = The change was made on this shard, but the database hasn't confirmed it for the others. Allod will keep trying.
-    .try = when the database is responding, check that the change was applied; to see why it isn't responding: allod doctor
-node-gateway-address = "{ $address }" isn't an address with a port.
+node-company-unread = The database didn’t return the data shared by the company’s shards. Nothing was changed.
+    .try = again when the database is responding; to see why it isn’t: allod doctor
+node-company-unconfirmed = The change was made on this shard, but the database hasn’t confirmed it for the others. Allod will keep trying.
+    .try = when the database is responding, check that the change was applied; to see why it isn’t responding: allod doctor
+node-gateway-address = "{ $address }" isn’t an address with a port.
     .try = allod run --gateway 127.0.0.1:8400
-node-gateway-port = The gateway can't listen on { $address }: { $why }.
+node-gateway-port = The gateway can’t listen on { $address }: { $why }.
     .try = the same command with another port or address
-node-gateway-needs-tls = The gateway at { $address } needs both a certificate and its key. They're only optional on 127.0.0.1 or [::1].
+node-gateway-needs-tls = The gateway at { $address } needs both a certificate and its key. They’re only optional on 127.0.0.1 or [::1].
     .try = the same command with --tls-cert FILE --tls-key FILE, or with tls_cert and tls_key under [gateway] in config.toml
 node-gateway-tls = { $fault ->
-        [certificate] { $path } doesn't contain a certificate in PEM format.
-        [key] { $path } doesn't contain a private key in PEM format.
-       *[other] The key in { $path } doesn't match the certificate, or is a type that Allod can't use.
+        [certificate] { $path } doesn’t contain a certificate in PEM format.
+        [key] { $path } doesn’t contain a private key in PEM format.
+       *[other] The key in { $path } doesn’t match the certificate, or is a type that Allod can’t use.
     }
     .try = give the certificate with its chain as --tls-cert, and its key, without a passphrase, as --tls-key
 node-gateway-no-route = The gateway has nothing at { $path }.
     .try = GET /v1/openapi.json
 node-gateway-away = { $cause ->
-        [locked] Allod is locked, so it can't check keys or respond.
+        [locked] Allod is locked, so it can’t check keys or respond.
         [busy] Allod is handling too many calls right now.
        *[other] Allod is stopping.
     }
@@ -64,12 +64,12 @@ node-gateway-away = { $cause ->
        *[other] again in a few seconds
     }
 node-gateway-shard-away = { $cause ->
-        [down] Shard { $shard } isn't running, so its customers can't be reached.
-        [no-gateway] Shard { $shard } is running without a gateway, so the other shards can't reach its customers.
-        [certificate] The server at the address for shard { $shard } doesn't have that shard's certificate, so nothing was sent there.
-        [in-doubt] Shard { $shard } received the call but didn't respond. It may have processed it.
-        [unknown] The database isn't responding, so Allod can't tell which shards are running.
-       *[other] Shard { $shard } isn't responding at its gateway address.
+        [down] Shard { $shard } isn’t running, so its customers can’t be reached.
+        [no-gateway] Shard { $shard } is running without a gateway, so the other shards can’t reach its customers.
+        [certificate] The server at the address for shard { $shard } doesn’t have that shard’s certificate, so nothing was sent there.
+        [in-doubt] Shard { $shard } received the call but didn’t respond. It may have processed it.
+        [unknown] The database isn’t responding, so Allod can’t tell which shards are running.
+       *[other] Shard { $shard } isn’t responding at its gateway address.
     }
     .try = { $cause ->
         [no-gateway] start it with: allod run --gateway HOST:PORT
@@ -77,7 +77,7 @@ node-gateway-shard-away = { $cause ->
         [no-answer] again in a few seconds, then check the address it announces to the other shards: allod run --gateway-announce HOST:PORT
        *[other] again in a few seconds
     }
-node-gateway-lacks-scope = This key doesn't have the scope { $scope }.
+node-gateway-lacks-scope = This key doesn’t have the scope { $scope }.
     .try = allod keys add NAME --scope { $scope }
 node-gateway-needs-system = Only a key that belongs to a system can make this call.
     .try = allod systems add NAME, then: allod keys add NAME --system NAME --scope SCOPE
@@ -85,24 +85,24 @@ node-gateway-bad-webhook = A webhook URL must start with https:// and be no long
     .try = allod systems add crm --webhook https://crm.example/allod
 node-gateway-private-webhook = Webhooks can only go to public https:// addresses, unless the private_webhooks setting allows others.
     .try = set private_webhooks = true under [gateway] in config.toml, then restart Allod
-demo-customer-failed = The made-up customer couldn't be started: { $why }.
+demo-customer-failed = The made-up customer couldn’t be started: { $why }.
     .try = allod demo
 
 ## Output.
 
 keys-none = There are no keys. To create one: allod keys add NAME --scope SCOPE
-keys-added = This is the secret for key { $key }. Save it now, because Allod can't show it again:
+keys-added = This is the secret for key { $key }. Save it now, because Allod can’t show it again:
 keys-added-where = Send it to { $url } as "Authorization: Bearer SECRET".
-keys-added-nowhere = Allod is running without its gateway, so the key can't be used yet.
+keys-added-nowhere = Allod is running without its gateway, so the key can’t be used yet.
     .try = restart it with: allod run --gateway 127.0.0.1:8400
 keys-removed = The key { $key } ({ $name }) no longer works.
 keys-column-key = Key
 keys-column-name = Name
 keys-column-scopes = Scopes
 systems-none = No systems are registered. If a program keeps copies of what customers lend: allod systems add NAME
-systems-added = From now on, a customer who takes something back will only be told it's been removed once { $name } has confirmed this.
+systems-added = From now on, a customer who takes something back will only be told it’s been removed once { $name } has confirmed this.
     .try = allod keys add { $name } --system { $name } --scope feed read:delivery
-systems-added-secret = This secret signs its webhooks. Save it now, because Allod won't show it again:
+systems-added-secret = This secret signs its webhooks. Save it now, because Allod won’t show it again:
 systems-remove-ask = Has { $name } removed all its copies? Its keys will stop working, and customers will be told that what they took back has been removed.
 systems-removed = { $name } has been removed, and its keys no longer work. Nothing is waiting for it any more.
 systems-column-system = System
@@ -131,13 +131,13 @@ help-keys-remove-key = Its name, its id, or the first few characters of its id
 help-systems = For a company: lists its programs that keep copies, and how up to date each one is
 help-systems-add = Registers a program that keeps copies; customers then only get confirmation once it has removed what they took back
 help-systems-add-name = What you want to call it: letters and digits, with - _ or . between them
-help-systems-add-rights = It must also supply its part of every reply to a customer's request
+help-systems-add-rights = It must also supply its part of every reply to a customer’s request
 help-systems-add-webhook = Notify it at this URL when something changes
 help-systems-remove = Removes a system and its keys, which declares that its copies are gone
 help-systems-remove-name = Its name in allod systems
 help-run-gateway = For a company: let its programs call this address using a key [default: as in config.toml]
-help-run-gateway-announce = Where the company's other shards reach this gateway [default: where it listens, or this machine's address]
-help-run-tls-cert = The gateway's certificate with its chain, as PEM; required unless it's on 127.0.0.1
+help-run-gateway-announce = Where the company’s other shards reach this gateway [default: where it listens, or this machine’s address]
+help-run-tls-cert = The gateway’s certificate with its chain, as PEM; required unless it’s on 127.0.0.1
 help-run-tls-key = The private key for that certificate, as PEM
 help-demo-customer = Starts a made-up customer who accepts your invitation and keeps running
 help-demo-customer-invitation = Your invitation, which starts with ALLOD:

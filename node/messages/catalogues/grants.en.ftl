@@ -1,33 +1,33 @@
 ## Errors.
 
-no-such-grant = There's no loan with the id { $id }.
+no-such-grant = There’s no loan with the id { $id }.
     .try = allod grants
-no-grant = { $peer } isn't lending you { $path }.
+no-grant = { $peer } isn’t lending you { $path }.
     .try = allod ask { $peer } { $path } --purpose PURPOSE
 nothing-lent = { $has-selector ->
-    [yes] You aren't lending { $selector } to { $peer }.
-   *[no] You aren't lending anything to { $peer }.
+    [yes] You aren’t lending { $selector } to { $peer }.
+   *[no] You aren’t lending anything to { $peer }.
  }
     .try = allod access { $peer }
 taken-back = { $peer } took back { $path } on { $at }.
     .try = allod grants --held { $peer }
-several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you're reading it for.
+several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you’re reading it for.
     .try = allod get { $path } --from { $peer } --purpose PURPOSE
 other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = You gave { $path } back to { $peer } on { $at }.
     .try = allod ask { $peer } { $path } --purpose PURPOSE
-is-gift = { $peer } gave you { $path } to keep, so it's in your own records.
+is-gift = { $peer } gave you { $path } to keep, so it’s in your own records.
     .try = allod list { $kind }
 only-companies-give = Only a company can give data away permanently. You lend yours, and can take it back.
     .try = the same command without --mode give
 gift-asked = You can only ask to borrow data, not to keep it.
     .try = the same command without --mode give
-reserved-kind = Allod uses "{ $kind }" for your private records. They can't be asked for, lent or given.
+reserved-kind = Allod uses "{ $kind }" for your private records. They can’t be asked for, lent or given.
     .try = save what you want to lend under a different name
-own-grant = { $id } came from you, so you can't give it back.
+own-grant = { $id } came from you, so you can’t give it back.
     .try = allod revoke { $id }
-no-grant-of-record = { $peer } isn't lending you anything from { $record }.
+no-grant-of-record = { $peer } isn’t lending you anything from { $record }.
     .try = allod list --from { $peer }
 grant-is-over = Loan { $id } is no longer active: { $state ->
     [revoked] it was taken back
@@ -38,29 +38,29 @@ grant-is-over = Loan { $id } is no longer active: { $state ->
     .try = allod grants show { $id }
 grant-expired = { $peer } lent you { $path } until { $at }. That loan has ended.
     .try = allod ask { $peer } { $path } --purpose PURPOSE, if you still need it
-clocks-differ = You can't read your copy because your clock and the one at { $peer } are { $minutes } minutes apart.
-    .try = check the date and time on this computer; if they're right, tell { $peer }
-lease-over = You haven't heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
+clocks-differ = You can’t read your copy because your clock and the one at { $peer } are { $minutes } minutes apart.
+    .try = check the date and time on this computer; if they’re right, tell { $peer }
+lease-over = You haven’t heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
     .try = allod peers show { $peer }
 not-arrived = No value for { $path } has arrived from { $peer } yet.
     .try = allod sync { $peer }
-no-live-answer = { $peer } has to be online for you to read this, and it didn't respond.
+no-live-answer = { $peer } has to be online for you to read this, and it didn’t respond.
     .try = allod peers show { $peer }
-too-many-reads = You've read { $path } from { $peer } { $most } times in an hour. That's the limit.
+too-many-reads = You’ve read { $path } from { $peer } { $most } times in an hour. That’s the limit.
     .try = again in an hour
 bad-end = That date is in the past.
     .try = --until 30d
 bad-lease = --lease must be between { $least_s } and { $most_s } seconds.
     .try = --lease 7d
 no-lease = { $mode ->
-    [give] --lease doesn't apply: what you give is theirs to keep.
-    [once] --lease doesn't apply: what you lend once can be read until the loan ends.
-   *[reference] --lease doesn't apply: in this mode they don't keep a copy.
+    [give] --lease doesn’t apply: what you give is theirs to keep.
+    [once] --lease doesn’t apply: what you lend once can be read until the loan ends.
+   *[reference] --lease doesn’t apply: in this mode they don’t keep a copy.
  }
     .try = the same command without --lease, or with --mode follow
 bad-selection = You can lend or ask for between 1 and { $most } details at a time.
     .try = a path like contact/me/email, or transaction/*/amount for all amounts
-lent-not-heard = You haven't heard from { $peer } since your data was restored. It may have taken this back in the meantime.
+lent-not-heard = You haven’t heard from { $peer } since your data was restored. It may have taken this back in the meantime.
     .try = again when { $peer } is online (allod peers)
 cli-revoke-selectors-of-peer = { $grant } refers to a whole loan. To take back part of it, give the name of whoever has it.
     .try = allod revoke NAME PATH
@@ -78,21 +78,21 @@ leaving-until = until: { $until }
 leaving-no-end = until: you take it back
 leaving-mode-follow = If you change these, { $peer } gets the new version too.
 leaving-mode-once = { $peer } gets these as they are now, without any later changes.
-leaving-mode-reference = { $peer } doesn't keep a copy and asks this computer each time. It can still write down what it reads.
+leaving-mode-reference = { $peer } doesn’t keep a copy and asks this computer each time. It can still write down what it reads.
 grant-ask = Lend this to { $peer }?
 grant-done = Lent to { $peer } until you take it back: { $selectors } ({ $grant }).
 grant-done-until = Lent to { $peer } until { $until }: { $selectors } ({ $grant }).
 grant-take-back = To take it back: allod revoke { $grant }
-leaving-mode-give = { $peer } keeps these permanently and gets later changes too. You can stop the changes, but you can't take anything back.
+leaving-mode-give = { $peer } keeps these permanently and gets later changes too. You can stop the changes, but you can’t take anything back.
 gift-no-end = until: you stop it
 gift-ask = Give this to { $peer } permanently?
 gift-done = Given to { $peer } to keep: { $selectors } ({ $grant }).
-gift-needs-yes = It only counts once { $peer } has accepted it. To see whether it's been refused: allod grants show { $grant }
-gift-not-taken = { $peer } doesn't accept gifts of this kind from you. It refused this one and didn't keep any of it. Give it again once it has agreed to accept them.
+gift-needs-yes = It only counts once { $peer } has accepted it. To see whether it’s been refused: allod grants show { $grant }
+gift-not-taken = { $peer } doesn’t accept gifts of this kind from you. It refused this one and didn’t keep any of it. Give it again once it has agreed to accept them.
 gift-stop = To stop later changes: allod revoke { $grant }
-gift-stopped = { $peer } won't get any more updates to { $things }, but keeps what it has already received.
+gift-stopped = { $peer } won’t get any more updates to { $things }, but keeps what it has already received.
 gift-refused = You no longer get { $things } from { $peer }.
-gift-stays = What you've already received is still yours. To remove that too: allod give-back { $grant } --remove
+gift-stays = What you’ve already received is still yours. To remove that too: allod give-back { $grant } --remove
 gift-removed = { $count ->
     [0] There was nothing left to remove.
     [1] 1 value was removed.
@@ -111,24 +111,24 @@ grant-state-stopped = stopped
 mode-give = to keep, with later changes
 revoke-ask = Take all of this back from { $peer }?
 revoke-done = { $peer } no longer gets { $things }.
-revoke-done-undelivered = { $peer } won't get { $things }. Nothing had been sent yet.
+revoke-done-undelivered = { $peer } won’t get { $things }. Nothing had been sent yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
     .try = allod revoke { $grant }
-revoke-heard = { $peer } has been told. It hasn't yet said it has removed its copy.
+revoke-heard = { $peer } has been told. It hasn’t yet said it has removed its copy.
 revoke-purge-confirmed = { $peer } has been told, and says it has removed its copy.
 revoke-away = { $peer } is offline. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] It will only be told if it can be reached again, so leave Allod running.
  }
-revoke-kept = { $peer } hasn't received this yet. A market says it's holding the message until they're back online. { $has-until ->
+revoke-kept = { $peer } hasn’t received this yet. A market says it’s holding the message until they’re back online. { $has-until ->
     [yes] In the meantime, they can read their copy until { $until } at the latest.
-   *[no] They'll find out when they collect it.
+   *[no] They’ll find out when they collect it.
  }
-revoke-unanswered = { $peer } is online, but hasn't confirmed this yet. { $has-until ->
+revoke-unanswered = { $peer } is online, but hasn’t confirmed this yet. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] {""}
  }
-revoke-untold = { $peer } can't be told because your data is older than the version it knows. { $has-until ->
+revoke-untold = { $peer } can’t be told because your data is older than the version it knows. { $has-until ->
     [yes] It can read its copy until { $until } at the latest.
    *[no] It keeps its copy.
  }
@@ -142,49 +142,49 @@ used-downloaded = { $count ->
 page-downloaded = { $peer } downloaded { $things } as a file, most recently on { $day }.
 page-downloaded-remains = It may still have the file after you take your details back. Its Allod will ask it to delete the file, but can’t delete the file itself.
 page-happened-downloaded = { $peer } downloaded { $things } as a file.
-no-grants = You aren't lending anything, and no one is lending you anything.
+no-grants = You aren’t lending anything, and no one is lending you anything.
 no-use = No use has been reported.
 no-access = No one gets { $thing } at the moment.
 access-has = { $peer } gets { $thing } { $has-until ->
     [yes] until { $until }.
    *[no] until you take it back.
  }
-access-suspended = { $peer } has { $thing } but isn't getting updates, because your loans to it are paused.
+access-suspended = { $peer } has { $thing } but isn’t getting updates, because your loans to it are paused.
 access-had = { $peer } had { $thing } until { $ended } and may remember it.
-access-had-and-has = { $peer } had { $thing } until { $ended } and may remember it. It hasn't yet said it has removed its copy.
-access-untold = { $peer } hasn't been told that it no longer gets { $thing }. { $reading ->
+access-had-and-has = { $peer } had { $thing } until { $ended } and may remember it. It hasn’t yet said it has removed its copy.
+access-untold = { $peer } hasn’t been told that it no longer gets { $thing }. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
-   *[open] It can read its copy until it's been told.
+   *[open] It can read its copy until it’s been told.
  }
-access-ended-early = { $peer } had { $thing } and may remember it. This computer's clock was ahead, so the loan ended before { $until }. You can lend it again.
+access-ended-early = { $peer } had { $thing } and may remember it. This computer’s clock was ahead, so the loan ended before { $until }. You can lend it again.
 access-held = { $peer } lends you { $thing }.
 used-by-them = read { $count } { $count ->
     [1] time
    *[other] times
  }
-used-kept = kept in its own database; reads there aren't counted
-used-kept-by-us = kept in your own database; reads there aren't counted
+used-kept = kept in its own database; reads there aren’t counted
+used-kept-by-us = kept in your own database; reads there aren’t counted
 used-by-us = you read it { $count } { $count ->
     [1] time
    *[other] times
  }
 purge-confirmed = removed, they say
 purge-said = { $peer } said on { $at } that it had removed its copy.
-purge-not-said = { $peer } hasn't yet said it has removed its copy.{ $has-until ->
+purge-not-said = { $peer } hasn’t yet said it has removed its copy.{ $has-until ->
     [yes] {" "}It can read it until { $until } at the latest.
    *[no] {""}
  }
 purge-untold = not told yet
-purge-unconfirmed-untold = { $peer } hasn't been told yet. { $reading ->
+purge-unconfirmed-untold = { $peer } hasn’t been told yet. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
-   *[open] It can read its copy until it's been told.
+   *[open] It can read its copy until it’s been told.
  }
 purge-heard = told, not confirmed in writing
 purge-lost = lost in a restore, not confirmed
-purge-unconfirmed-heard = { $peer } has been told, but hasn't confirmed in writing that it has removed its copy.
-purge-unconfirmed-lost = { $peer } has had no record of this since its data or yours was restored. It hasn't confirmed that it has removed its copy, and may still have one elsewhere.
+purge-unconfirmed-heard = { $peer } has been told, but hasn’t confirmed in writing that it has removed its copy.
+purge-unconfirmed-lost = { $peer } has had no record of this since its data or yours was restored. It hasn’t confirmed that it has removed its copy, and may still have one elsewhere.
 purge-by-us = you removed it
 purge-awaited = removal not confirmed
 purge-none = {""}
@@ -206,12 +206,12 @@ event-revoked = taken back between you and { $peer }: { $selectors } ({ $grant }
 event-gave-back = given back between you and { $peer }: { $selectors } ({ $grant })
 event-purged = { $peer } says it has removed its copy ({ $grant })
 event-used = { $peer } read { $path } ({ $grant })
-event-kept = { $peer } keeps { $path } in its own database; reads there aren't counted ({ $grant })
-log-kept = kept in its own database: { $selectors }; reads there aren't counted
+event-kept = { $peer } keeps { $path } in its own database; reads there aren’t counted ({ $grant })
+log-kept = kept in its own database: { $selectors }; reads there aren’t counted
 log-used-and-kept = used { $selectors } ({ $count } { $count ->
     [1] time
    *[other] times
- }), and kept in its own database: { $kept }; reads there aren't counted
+ }), and kept in its own database: { $kept }; reads there aren’t counted
 log-granted = lent { $selectors }, for { $purpose }, { $mode ->
     [follow] with later changes
     [once] as it is now
@@ -252,11 +252,11 @@ help-grants = Lists what you lend and what is lent to you
 help-grants-given = Only what you lend
 help-grants-held = Only what is lent to you
 help-grants-show = Shows one loan, its history and how it was used
-help-used = Shows what others say they've used
+help-used = Shows what others say they’ve used
 help-revoke = Takes back one loan, individual details or everything someone has
 help-revoke-target = The id of a loan, or the name of whoever has it
-help-revoke-more = Once the command finishes, they won't get anything new, even after a power cut. They may remember what they've already read.
-help-grant-mode = follow (later versions too), once (this version), reference (fetched each time it's read), give (from a company, to keep) [default: follow]
+help-revoke-more = Once the command finishes, they won’t get anything new, even after a power cut. They may remember what they’ve already read.
+help-grant-mode = follow (later versions too), once (this version), reference (fetched each time it’s read), give (from a company, to keep) [default: follow]
 help-give-back = Gives back what you were lent, or refuses a gift from a company
 help-give-back-remove = Also remove the values that were given, except those you changed
 help-access = Shows who has a detail, or what you and someone else lend each other

@@ -31,47 +31,47 @@ node-file-stopped = Allod stopped reading { $has-file ->
         [output] get the file again for a shorter period, or in another format
        *[other] import it again; if that fails too, get it in another format
     }
-node-reader-not-started = Allod couldn't start the separate process that it uses to read files safely.
+node-reader-not-started = Allod couldn’t start the separate process that it uses to read files safely.
     .try = close some programs and try again{ SYSTEM() ->
     [linux] ; in a container, allow seccomp filters
    *[other] {""}
  }
 node-import-item-too-large = Item { $item } of the file is too large for a record. The limit is { $most } bytes.
-    .try = put the file's objects in a single array, or one per line
+    .try = put the file’s objects in a single array, or one per line
 node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.
-    .try = remove the columns you don't need
-node-import-unknown = This is { import-looks-like }, which Allod can't read.
+    .try = remove the columns you don’t need
+node-import-unknown = This is { import-looks-like }, which Allod can’t read.
     .try = { $looks_like ->
         [old-office] open it in a spreadsheet program, and save it as .xlsx or CSV
        *[other] allod import FILE --format vcard|csv|json, if it is one of these
     }
-node-import-needs-kind = What's in the rows of this { $format } file?
+node-import-needs-kind = What’s in the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; otherwise transaction, consumption, document…
-node-import-no-header = Line { $line } should contain the column names, but "{ $cell }" isn't a name.
+node-import-no-header = Line { $line } should contain the column names, but "{ $cell }" isn’t a name.
     .try = add a first line with the column names, such as date;amount;description
 node-import-unsure = Nothing was imported from this table: { $topic ->
-    [kind] it may contain payments, but Allod isn't sure
-    [date] it isn't clear which column is the date
+    [kind] it may contain payments, but Allod isn’t sure
+    [date] it isn’t clear which column is the date
     [days] its dates can be read in more than one way
-    [counterparty] it isn't clear which column says who was paid
-    [amount] it isn't clear which column is the amount
-    [credit] it isn't clear which way the money goes
-    [direction] it isn't clear which way the money goes
-    [out] it isn't clear which words mean that you paid
-    [signs] it isn't clear which way the money goes
-    [credits] there's a minus sign in the column for money in
-    [decimal] it isn't clear whether it uses a decimal point or a decimal comma
+    [counterparty] it isn’t clear which column says who was paid
+    [amount] it isn’t clear which column is the amount
+    [credit] it isn’t clear which way the money goes
+    [direction] it isn’t clear which way the money goes
+    [out] it isn’t clear which words mean that you paid
+    [signs] it isn’t clear which way the money goes
+    [credits] there’s a minus sign in the column for money in
+    [decimal] it isn’t clear whether it uses a decimal point or a decimal comma
     [unit] its amounts may be in cents
-    [fee] it isn't clear whether its amounts include fees
-    [currency] it isn't clear which column is the currency
+    [fee] it isn’t clear whether its amounts include fees
+    [currency] it isn’t clear which column is the currency
    *[other] you asked to see it first
  }.
     .try = allod import FILE --ask in a terminal; or check its map, save it as map.toml, and add --map map.toml
 cli-table-unreadable = This table has no dates or no amounts that Allod can read.
-    .try = allod import FILE --kind document, if these aren't payments; or set date_format in a file for --map
+    .try = allod import FILE --kind document, if these aren’t payments; or set date_format in a file for --map
 node-import-no-column = The table has no column "{ $column }".
     .try = the name exactly as it appears in the file
-node-import-bad-map = The file given with --map can't be read: { $why }.
+node-import-bad-map = The file given with --map can’t be read: { $why }.
     .try = echo columns.amount = \"TITLE OF THE COLUMN\" > map.toml; allod import FILE --map map.toml
 node-import-broken = The JSON has a problem at line { $line }, column { $column }: { $fault ->
     [cut] it ends too early
@@ -79,9 +79,9 @@ node-import-broken = The JSON has a problem at line { $line }, column { $column 
     [separator] a comma, a colon or a closing bracket is expected
     [trailing-comma] nothing follows a comma
     [name] a name in quotation marks is expected
-    [number] a number isn't written correctly
-    [text] a string isn't written correctly
-    [more] there's extra text after the end
+    [number] a number isn’t written correctly
+    [text] a string isn’t written correctly
+    [more] there’s extra text after the end
     [too-deep] it is nested too deeply
     [records] an array of records is expected
    *[other] something else is expected
@@ -93,10 +93,10 @@ node-import-nothing = { $has-skip ->
     [yes] No records can be imported from this file; { import-where }: { $skip }
    *[no] No records were found in { import-looks-like }
  }.
-    .try = open the file to see what's in it, or set its format with --format
+    .try = open the file to see what’s in it, or set its format with --format
 cli-file-too-large = { $path } is too large. The limit is { $mebibytes } MiB.
     .try = split the file, and import the parts one at a time
-cli-import-held-back = The details you lend weren't changed.
+cli-import-held-back = The details you lend weren’t changed.
     .try = the same command with --yes
 cli-import-skipped = { $count } { $count ->
     [one] part was
@@ -137,7 +137,7 @@ table-type-number = Type its number
 table-type-numbers = Type their numbers, or 0 for none
 table-does-not-fit = Allod can’t read most rows that way.
 table-confirm = Import them like this? Type y for yes, c to change something, or n for no:
-table-ask-kind = What’s in the rows?
+table-ask-kind = What does the file contain?
 table-answers-kind =
     Payments
     Contacts
@@ -163,7 +163,7 @@ table-ask-credits = What does a minus sign mean in the column for money in?
 table-answers-credits =
     Nothing: I received that money.
     The bank took that money back.
-table-ask-decimal = What comes before the cents?
+table-ask-decimal = Which decimal separator does it use?
 table-answers-decimal =
     A point: 1,234 is more than a thousand
     A comma: 1.234 is more than a thousand
@@ -363,8 +363,8 @@ import-mailed-ask = { $what ->
    *[other] Remove all companies that came from your mailbox?
  }
 import-mailed-for-good = { $what ->
-    [bills] The bills and documents from your mailbox won't come back. Your emails stay with your provider.
-   *[other] The companies from your mailbox won't come back unless they email you again. Your emails stay with your provider.
+    [bills] The bills and documents from your mailbox won’t come back. Your emails stay with your provider.
+   *[other] The companies from your mailbox won’t come back unless they email you again. Your emails stay with your provider.
  }
 import-mailed-undone = { $count } { $count ->
     [one] record from your mailbox was removed.
@@ -431,7 +431,7 @@ import-skip-short-row = this has { $cells } { $cells ->
     [one] cell
    *[other] cells
  } but the header has { $columns }; the missing ones were treated as empty
-import-skip-stays-text = "{ $column }" can't be read as a number or a date, so it was kept as text
+import-skip-stays-text = "{ $column }" can’t be read as a number or a date, so it was kept as text
 import-skip-broken-letter = one character is damaged; the rest of the line was imported
 import-skip-balance-gap = the balance doesn’t follow on from the previous line; a payment may be missing
 import-skip-short-end = this is shorter than the payment rows, so it was treated as a balance
@@ -463,10 +463,10 @@ import-skip-other-list = { $count ->
  } from "{ $taken }", whose items were read
 import-skip-no-record = this has no "record" in the form kind/id, or no "fields"
 import-skip-other-kind = its kind is { $kind }, but you only asked for { $wanted }
-import-skip-no-name = "{ $text }" can't be a name: start with a to z, then use a to z, 0 to 9, _ . -, up to 64 characters
+import-skip-no-name = "{ $text }" can’t be a name: start with a to z, then use a to z, 0 to 9, _ . -, up to 64 characters
 import-skip-own-id = the name "id" is reserved
-import-skip-no-type = "{ $word }" isn't a type
-import-skip-not-of-type = "{ $text }" isn't a value of type { $expected }
+import-skip-no-type = "{ $word }" isn’t a type
+import-skip-not-of-type = "{ $text }" isn’t a value of type { $expected }
 import-skip-bad-shape = lists and maps can hold up to { $most } single values, and a map must be sorted by name
 import-skip-card-cut-off = the card that starts here is cut off: it has no END:VCARD
 import-skip-card-too-long = the card that starts here has more than { $most } properties
@@ -513,14 +513,14 @@ import-skip-no-zone = the time has no known time zone, so it was kept as text
 import-skip-older-version = this is an older version; the one on line { $later_line } was used
 import-skip-batch-parts = a batch has { $parts } payments; the full amount counts, but only the first { $most } are listed in it
 import-skip-unsigned-debits = this debit has no minus sign, like all the debits in this file; they count as money out. Please check the signs
-import-skip-corrects = this replaces or cancels the payment "{ $identifier }", which isn't in this file; if you have that payment, remove it
+import-skip-corrects = this replaces or cancels the payment "{ $identifier }", which isn’t in this file; if you have that payment, remove it
 import-skip-between-readings = this falls between two regular readings that already cover that time
 import-skip-no-table = this has no table that Allod recognises
 import-file-read = { $name }: { $count ->
     [one] 1 record
    *[other] { $count } records
  } read.
-cli-import-no-file = Allod didn't find any files there that it can read.
+cli-import-no-file = Allod didn’t find any files there that it can read.
     .try = allod import --how
 import-then = Then type: allod import FILE
 import-from-bank = Get your payments from your bank

@@ -1,8 +1,8 @@
 ## Errors.
 
-letter-no-name = A letter needs your name, and Allod doesn't have it yet.
+letter-no-name = A letter needs your name, and Allod doesn’t have it yet.
     .try = allod me
-letter-unconfirmed = This letter contains your details, so Allod only addresses it to a recipient you've confirmed. { $sort ->
+letter-unconfirmed = This letter contains your details, so Allod only addresses it to a recipient you’ve confirmed. { $sort ->
     [guess] For { $peer } it only has a guess: { $found }.
     [claims] Several senders claim to be { $peer }: { $found }.
    *[other] It has no address for { $peer } that suits this letter.
@@ -12,10 +12,10 @@ letter-unconfirmed = This letter contains your details, so Allod only addresses 
         [contract] --contract-email EMAIL (or --contract-address ADDRESS)
        *[other] --email EMAIL (or --address ADDRESS)
     }
-letter-no-address = Allod doesn't have your street and city yet.
+letter-no-address = Allod doesn’t have your street and city yet.
     .try = allod me
 letter-needs-text = { $right ->
-    [rectify] Say what's wrong and what it should be.
+    [rectify] Say what’s wrong and what it should be.
     [restrict] Say why: your data is wrong or is being used unlawfully, you need it for a legal claim, or you have objected.
     [review] Say which decision you mean, and when it was made.
    *[undo] Say what you bought, the order number, and when you ordered and received it.
@@ -32,37 +32,37 @@ letter-needs-day = { $peer } needs to know your moving date.
     .try = the same command with --on DATE
 letter-which-contract = You pay { $peer } for several contracts: { $prices }. Say which one you mean.
     .try = the same command with --price AMOUNT
-letter-wrong-way = You can't send this letter that way. Notice to end a tenancy must be on paper.
+letter-wrong-way = You can’t send this letter that way. Notice to end a tenancy must be on paper.
     .try = the same command with --by post, once you have sent it by registered post
-letter-no-contract = This request doesn't cancel a contract.
+letter-no-contract = This request doesn’t cancel a contract.
     .try = allod rights show { $id }
 letter-none-written = You cancelled this contract without a letter.
     .try = allod rights show { $id }
-letter-needs-ground = Enter the reason the company gave, or say that it didn't give one.
+letter-needs-ground = Enter the reason the company gave, or say that it didn’t give one.
     .try = the same command with --ground TEXT
 letter-too-long = Your text is longer than { $most } characters.
     .try = the same command with shorter text
-letter-bad-day = "{ $text }" isn't a date.
+letter-bad-day = "{ $text }" isn’t a date.
     .try = a date such as 2026-12-14
 letter-future = That date is in the future.
-    .try = the same command with today's date or an earlier one
-letter-out-of-order = That date is too early: it's before the previous step.
+    .try = the same command with today’s date or an earlier one
+letter-out-of-order = That date is too early: it’s before the previous step.
     .try = allod rights show { $id }
-letter-not-sent = You haven't marked the letter as sent yet.
+letter-not-sent = You haven’t marked the letter as sent yet.
     .try = allod rights sent { $id }
 letter-not-late = { $peer } still has time to reply.
     .try = allod rights show { $id }
 letter-remind-first = For a contract, you must send the company a reminder before you can complain.
     .try = allod rights remind { $id }
-letter-no-pause = The law doesn't allow the clock to be stopped for this request.
+letter-no-pause = The law doesn’t allow the clock to be stopped for this request.
     .try = allod rights show { $id }
 letter-not-running = This request has no deadline running.
     .try = allod rights show { $id }
-letter-not-paused = The clock isn't stopped for this request.
+letter-not-paused = The clock isn’t stopped for this request.
     .try = allod rights show { $id }
-letter-no-extension = The deadline hasn't changed. A company can only extend it once, where the law allows, and must tell you before the deadline.
+letter-no-extension = The deadline hasn’t changed. A company can only extend it once, where the law allows, and must tell you before the deadline.
     .try = if it told you in time: allod rights answer { $id } extend --on DATE --ground TEXT
-node-import-foreign-export = This file could change your own details or rules, so Allod won't accept it from a company.
+node-import-foreign-export = This file could change your own details or rules, so Allod won’t accept it from a company.
     .try = allod import FILE --dry-run
 node-import-would-leave = Records in this file were left out because they could reach someone you lend to. You can import the file yourself.
     .try = allod import FILE --dry-run
@@ -71,7 +71,7 @@ letter-over-allod = This only works for letters, and that request was sent throu
 
 ## Before a letter goes out.
 
-letter-too-old = { $peer } uses an older version of Allod that can't read this request, so here it is as a letter.
+letter-too-old = { $peer } uses an older version of Allod that can’t read this request, so here it is as a letter.
 letter-warn-erase = Your account with { $peer } may stop working. Your order history, points and anything you stored there may be lost for good. If you want a copy, ask for it first. This doesn’t cancel a contract.
 letter-warn-cancel = Your service from { $peer } stops on the last day of the contract, and you pay until then. There may be a fee for leaving early. For energy, insurance or a phone number, arrange your next contract first.
 letter-warn-tenancy = You must move out by the last day, and you pay rent until then. If other people signed the tenancy agreement too, this notice may not be enough to end it.
@@ -95,9 +95,9 @@ letter-by-form = { $has-to ->
    *[no] Using the form on its website
  }
 letter-by-form-hint = Copy the text and paste it into the form.
-letter-by-registered = By registered post with a return receipt, to { $to }
+letter-by-registered = By registered post with proof of delivery, to { $to }
 letter-by-registered-hint = Print it, sign it by hand and send it by registered post. Keep the receipt, because the notice period starts on the day it arrives.
-letter-by-hand = By hand, signed for
+letter-by-hand = Deliver by hand and get a signature
 letter-by-hand-hint = Print two copies and sign them. Get your copy signed and dated when you hand the letter over.
 
 ## Cancelling a contract.
@@ -232,16 +232,16 @@ letter-question-retention = How long do you keep it?
 letter-ask = Save this letter to send yourself?
 letter-written = Saved: { $files }
 letter-not-found = Allod found nothing on these points. It only looks for keywords and can’t read PDFs or images, so check for yourself:
-letter-how-send = Allod won't send it. Once you've sent it: allod rights sent { $id } --by email (or post, or form)
-letter-how-post = Allod won't send it. Once you've sent it by registered post: allod rights sent { $id } --by post
-letter-how-instead = Once that's done: allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
+letter-how-send = Allod won’t send it. Once you’ve sent it: allod rights sent { $id } --by email (or post, or form)
+letter-how-post = Allod won’t send it. Once you’ve sent it by registered post: allod rights sent { $id } --by post
+letter-how-instead = Once that’s done: allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
 letter-how-country = To see the rule for your country: allod set contact/me/country=COUNTRY
-letter-how-return = The letter doesn't include your postal address. To send it on paper, add --return-address.
+letter-how-return = The letter doesn’t include your postal address. To send it on paper, add --return-address.
 letter-how-ends = If you know the end date: allod rights ends { $id } DATE
 letter-how-resume = Then: allod rights resume { $id }
 letter-how-remind = To read it: allod rights remind { $id }
 letter-how-complain = To read the complaint: allod rights complain { $id }
-letter-how-missing = To ask for the rest: allod rights remind { $id } (use --text to say what's missing in your own words)
+letter-how-missing = To ask for the rest: allod rights remind { $id } (use --text to say what’s missing in your own words)
 letter-how-answer = When the reply arrives: allod rights answer { $id } done --file FILE
 letter-how-calendar = For your calendar: allod rights show { $id } --to { $id }.ics
 letter-how-move = { $sure ->
@@ -252,9 +252,9 @@ letter-how-move = { $sure ->
 ## Help.
 
 help-rights-request-to = Where to save a letter: a folder, or one .pdf, .eml or .txt file [default: all three, in this folder]
-help-rights-request-law = Which law the letter uses: eu, fr, uk or california [default: your country's]
+help-rights-request-law = Which law the letter uses: eu, fr, uk or california [default: your country’s]
 help-rights-request-return-address = Puts your postal address on the letter
-help-rights-request-kind = What you're cancelling: subscription, phone, energy, insurance (car or home), health, tenancy, furnished or other [otherwise Allod asks]
+help-rights-request-kind = What you’re cancelling: subscription, phone, energy, insurance (car or home), health, tenancy, furnished or other [otherwise Allod asks]
 help-rights-request-number = Your contract or customer number, which Allod remembers; for a tenancy, the address of the property
 help-rights-request-reason = Why a shorter notice period applies to your tenancy
 help-rights-request-price = The amount of one payment, if you have several contracts with the company
@@ -263,14 +263,14 @@ help-rights-request-on = The date you move, or the date you cancelled without a 
 help-rights-ends = Records the end date of a contract you cancelled
 help-rights-ends-day = The end date
 help-rights-show-to = Saves the latest letter (.pdf, .eml, .txt) or the deadline (.ics)
-help-rights-answer-file = A file you received in reply to your letter; it's saved and imported
+help-rights-answer-file = A file you received in reply to your letter; it’s saved and imported
 help-rights-answer-on = The date the reply to your letter arrived [default: today]
 help-rights-sent = Marks the latest letter as sent, which starts the clock
 help-rights-sent-on = The date you sent it [default: today]
 help-rights-sent-received = The date it arrived, if you know
 help-rights-sent-by = email, post, form (on a website) or hand; for a contract also button or insurer
 help-rights-remind = Writes a reminder when a reply is late or incomplete
-help-rights-remind-text = What's missing, in your own words
+help-rights-remind-text = What’s missing, in your own words
 help-rights-remind-to = { help-rights-request-to }
 help-rights-complain = Writes a complaint to the authority or company the law specifies
 help-rights-complain-text = What went wrong, in your own words
@@ -299,7 +299,7 @@ letter-own-words-hint = The company will see this exactly as you write it.
 letter-direct = { $peer } uses Allod. It gets the sentence you chose and your own words, and nothing else.
 letter-send-details = Choose up-to-date details to send to { $peer }
 letter-where = For the letter
-letter-their-email = The company's email address
+letter-their-email = The company’s email address
 letter-their-email-hint = It’s often on the privacy page of its website.
 letter-their-address = Or its postal address
 letter-your-name = Your full name
@@ -314,7 +314,7 @@ letter-offer-reminder = Remind { $peer }?
 letter-offer-escalation = Complain to { $peer }?
 letter-offer-complaint = Complain about { $peer }?
 letter-lead = The marked parts are about you. Allod only adds the details { $peer } needs to find you and deal with your request.
-letter-complaint-lead = It goes to: { $authority }. Add your proof of delivery and the company's replies, if you have any.
+letter-complaint-lead = It goes to: { $authority }. Add your proof of delivery and the company’s replies, if you have any.
 letter-enclosed = { $count ->
     [1] This document is enclosed
    *[other] These { $count } documents are enclosed
@@ -323,9 +323,9 @@ letter-named = The company may be told who I am
 letter-named-hint = Without your name, it’s hard to ask the company about your case.
 letter-update = Update the letter
 letter-how-out = How will you send it?
-letter-get-ready = Get it ready
+letter-get-ready = Prepare the letter
 letter-change = Change it
-letter-discard = I won't send this letter
+letter-discard = I won’t send this letter
 letter-back = Your request
 letter-read = Read the letter
 letter-as-pdf = Download the PDF
@@ -423,9 +423,9 @@ letter-privacy-mailbox = This address seems to be for data protection queries, s
 
 letter-nothing-to-send = This request has no letter waiting to be sent.
     .try = allod rights show { $id }
-letter-no-email = This letter can't be emailed: either it must be on paper, or there's no email address Allod can use.
+letter-no-email = This letter can’t be emailed: either it must be on paper, or there’s no email address Allod can use.
     .try = save it and send it yourself: allod rights show { $id } --to letter.pdf
-letter-maybe-sent = Allod tried to send this letter before, and can't tell whether it went. Nothing was sent this time.
+letter-maybe-sent = Allod tried to send this letter before, and can’t tell whether it went. Nothing was sent this time.
     .try = allod rights send { $id } --again (or, if it arrived: allod rights sent { $id } --by email --on { $on })
 letter-changed = Since you saw the letter, it or its recipient has changed, or Allod has tried to send it. Nothing was sent this time.
     .try = allod rights send { $id }
@@ -438,14 +438,14 @@ letter-too-many-mails = Allod has sent as many emails for this request as it can
     .try = save the letter and send it yourself: allod rights show { $id } --to letter.eml
 letter-no-reply = This request has no such reply.
     .try = allod rights show { $id }
-letter-no-answer = That email is a report from a mail server, so it can't be recorded as a reply.
+letter-no-answer = That email is a report from a mail server, so it can’t be recorded as a reply.
     .try = allod rights show { $id }
-letter-filed-already = You've already recorded this reply.
+letter-filed-already = You’ve already recorded this reply.
     .try = allod rights show { $id }
 
 ## Sending through the mailbox.
 
-help-rights-send = Shows the letter that's waiting and sends it from your mailbox
+help-rights-send = Shows the letter that’s waiting and sends it from your mailbox
 help-rights-send-from = The mailbox to send from, if you have several
 help-rights-send-again = Sends it even though it may already have been sent
 help-rights-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
@@ -519,7 +519,7 @@ letter-own-empty = Your reply needs a message or an attachment.
 letter-own-changed = This reply or its request has changed since you checked it. Nothing was sent this time.
     .try = check it again, then send it
 letter-own-too-many = Allod can’t keep any more of your replies for this request. You can still reply from your email app.
-    .try = keep the reference in the subject, so that Allod finds the answer
+    .try = keep the reference in the subject, so that Allod finds their reply
 letter-own-too-large = You can attach up to { $most } files, and { $megabytes } MB in total.
     .try = fewer or smaller files
 letter-own-file-gone = An attachment is no longer available, so nothing was sent.

@@ -13,16 +13,16 @@ verify-ok = The history is intact ({ $count } { $count ->
 way-sent = sent
 way-received = received
 verify-missing = Entry { $seq } of log { $log } with { $peer } is missing.
-verify-broken = Entry { $seq } of log { $log } with { $peer } doesn't follow on from the one before it.
+verify-broken = Entry { $seq } of log { $log } with { $peer } doesn’t follow on from the one before it.
 verify-signature = The signature on entry { $seq } of log { $log } with { $peer } is wrong.
-verify-body = The content of entry { $seq } in log { $log } with { $peer } can't be decrypted or has been changed.
-verify-head = Log { $log } with { $peer } doesn't end where it should, at entry { $seq }.
+verify-body = The content of entry { $seq } in log { $log } with { $peer } can’t be decrypted or has been changed.
+verify-head = Log { $log } with { $peer } doesn’t end where it should, at entry { $seq }.
 verify-fork = You and { $peer } have different histories after entry { $seq } of log { $log }.
-verify-counts = The database doesn't have the expected number of records ({ $seq }).
+verify-counts = The database doesn’t have the expected number of records ({ $seq }).
 
 ## Events and history.
 
-log-unreadable = sent a message that this version of Allod can't read (kind { $kind })
+log-unreadable = sent a message that this version of Allod can’t read (kind { $kind })
 log-unknown = sent a message that needs a newer version of Allod (kind { $kind })
 
 ## Help.

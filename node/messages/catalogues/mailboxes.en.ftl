@@ -1,63 +1,63 @@
 ## Errors.
 
 node-mail-bad-setting = { $what ->
-    [address] That isn't an email address. Enter one like ana@post.example.
+    [address] That isn’t an email address. Enter one like ana@post.example.
     [imap] Enter the incoming server in the format imaps://imap.post.example:993.
     [smtp] Enter the outgoing server in the format smtps://smtp.post.example:465.
     [user] A username must be 1 to 254 characters, with no accents.
-    [password] The password must be a single line and can't be empty.
+    [password] The password must be a single line and can’t be empty.
     [ca] The certificate must be in PEM format, no larger than 16 KiB and without its key.
    *[every] The time between checks must be from one second to 30 days.
  }
     .try = allod mail add --help
-node-mail-no-mailbox = Allod isn't reading the mailbox { $mailbox }.
+node-mail-no-mailbox = Allod isn’t reading the mailbox { $mailbox }.
     .try = allod mail list
 node-mail-no-mailboxes = No mailbox is connected.
     .try = allod mail add ADDRESS
 node-mail-several = Several mailboxes are connected. Choose the one to send from.
     .try = the same command with --from { $first }
-node-mail-too-many = Allod already reads { $most } mailboxes, and can't add any more.
+node-mail-too-many = Allod already reads { $most } mailboxes, and can’t add any more.
     .try = allod mail remove ADDRESS
-node-mail-servers-unknown = Allod couldn't find the servers for { $mailbox }. Is the address right? If so, your provider's help pages list them under IMAP and SMTP.
+node-mail-servers-unknown = Allod couldn’t find the servers for { $mailbox }. Is the address right? If so, your provider’s help pages list them under IMAP and SMTP.
     .try = allod mail add { $mailbox } --imap imaps://HOST --smtp smtps://HOST
 node-mail-no-smtp = Allod has no outgoing server for { $mailbox }.
     .try = allod mail add { $mailbox } --smtp smtps://HOST
 node-mail-login-refused = { $host } rejected the username or password for { $mailbox }. Many providers need a separate app password, which you create in your account settings.
     .try = check for typos, then allod mail add { $mailbox } again
-node-mail-needs-oauth = The provider for { $mailbox } doesn't accept passwords from apps, only its own sign-in (OAuth), which Allod doesn't support. Install the Thunderbird email app, add your account there, and let Allod read its folder.
-    .try = allod collect add FOLDER, with the ImapMail folder in Thunderbird's profile folder
-node-mail-untrusted = The certificate for { $host } isn't valid, so someone else may be posing as that server. Allod didn't send it the password for { $mailbox }.
-    .try = check the server name and this computer's date; for your own server, give its certificate authority with --ca FILE
-node-mail-no-tls = { $host } doesn't offer an encrypted connection, so Allod didn't send it the password for { $mailbox }.
+node-mail-needs-oauth = The provider for { $mailbox } doesn’t accept passwords from apps, only its own sign-in (OAuth), which Allod doesn’t support. Install the Thunderbird email app, add your account there, and let Allod read its folder.
+    .try = allod collect add FOLDER, with the ImapMail folder in Thunderbird’s profile folder
+node-mail-untrusted = The certificate for { $host } isn’t valid, so someone else may be posing as that server. Allod didn’t send it the password for { $mailbox }.
+    .try = check the server name and this computer’s date; for your own server, give its certificate authority with --ca FILE
+node-mail-no-tls = { $host } doesn’t offer an encrypted connection, so Allod didn’t send it the password for { $mailbox }.
     .try = imaps://HOST:993 and smtps://HOST:465, or the ports your provider lists
-node-mail-unreachable = { $host } can't be reached right now.
+node-mail-unreachable = { $host } can’t be reached right now.
     .try = check the server name and your connection, or try again later
-node-mail-misbehaved = { $host } isn't responding like a mail server, so Allod disconnected.
+node-mail-misbehaved = { $host } isn’t responding like a mail server, so Allod disconnected.
     .try = check the server name and port
 node-mail-rejected = { $host } refused, saying: “{ $said }”.
     .try = again later
 node-mail-outcome-unknown = The connection to { $host } dropped after the letter was handed over. It may have been sent.
     .try = check your mailbox before you send it again
-mailbox-no-password = Allod can't ask for the password for { $mailbox } without a terminal.
+mailbox-no-password = Allod can’t ask for the password for { $mailbox } without a terminal.
     .try = the same command with --password-file FILE
 
 ## Output.
 
 mailbox-goes-to = Allod will log in to { $imap } as { $user } to read your emails.
 mailbox-sends-through = It will also log in to { $smtp } to send letters you approve.
-mailbox-only-read = It can't send letters from this mailbox unless you add --smtp.
-mailbox-promise = Allod doesn't move anything or mark it as read. It keeps nothing from emails sent by private individuals, unless they seem to be replies to one of your letters. It keeps your password encrypted, and never exports or lends it.{ SYSTEM() ->
+mailbox-only-read = It can’t send letters from this mailbox unless you add --smtp.
+mailbox-promise = Allod doesn’t move anything or mark it as read. It keeps nothing from emails sent by private individuals, unless they seem to be replies to one of your letters. It keeps your password encrypted, and never exports or lends it.{ SYSTEM() ->
     [windows] {" "}Allod reads PDFs that anyone emails you. On Windows, a malicious PDF that managed to break into Allod could read your other files and pass them on.
    *[other] {""}
  }
-mailbox-app-password = This provider doesn't accept your usual password. Create an app password in your account's security settings and use that instead.
+mailbox-app-password = This provider doesn’t accept your usual password. Create an app password in your account’s security settings and use that instead.
 mailbox-confirm = Send your password there?
 mailbox-ask-password = Password for { $mailbox }:
 mailbox-file-open = Other users of this computer can read { $path }. Allod only needs it this once, so you can remove it afterwards.
 mailbox-added = From now on, while Allod is open, it will read { $mailbox }. The first check can take a few minutes.
 mailbox-added-again = Allod is reading { $mailbox } again, from where it left off.
 mailbox-removed = Allod no longer reads { $mailbox }, and has forgotten its password. Anything already imported is kept.
-mailbox-none = Allod isn't reading any mailboxes. To connect one: allod mail add ADDRESS
+mailbox-none = Allod isn’t reading any mailboxes. To connect one: allod mail add ADDRESS
 mailbox-column-address = Mailbox
 mailbox-column-state = Status
 mailbox-column-last = Last read
@@ -66,12 +66,12 @@ mailbox-ok = up to date
 mailbox-reading = being read
 mailbox-refused = password rejected
 mailbox-untrusted = certificate not valid
-mailbox-unreachable = can't be reached
-mailbox-refused-why = The provider rejected the password for { $mailbox }. Allod won't try again until you re-enter it.
+mailbox-unreachable = can’t be reached
+mailbox-refused-why = The provider rejected the password for { $mailbox }. Allod won’t try again until you re-enter it.
     .try = allod mail add { $mailbox }
-mailbox-untrusted-why = The server for { $mailbox } couldn't prove its identity, so Allod didn't send it your password. This often happens on hotel or train Wi-Fi.
+mailbox-untrusted-why = The server for { $mailbox } couldn’t prove its identity, so Allod didn’t send it your password. This often happens on hotel or train Wi-Fi.
     .try = allod mail sync, on another network
-mailbox-unreachable-why = The server for { $mailbox } isn't responding properly. Allod will try again automatically.
+mailbox-unreachable-why = The server for { $mailbox } isn’t responding properly. Allod will try again automatically.
     .try = allod mail sync
 
 ## The page.
@@ -125,8 +125,8 @@ help-mail-add = Connects a mailbox, or gives it a new password or new settings
 help-mail-add-address = Your email address
 help-mail-add-imap = The incoming server: imaps://HOST:PORT, or imap:// for STARTTLS. Without it, Allod looks it up
 help-mail-add-smtp = The outgoing server: smtps://HOST:PORT, or smtp:// for STARTTLS
-help-mail-add-user = The username, if it isn't the address
-help-mail-add-password-file = Reads the mailbox's password from this file
+help-mail-add-user = The username, if it isn’t the address
+help-mail-add-password-file = Reads the mailbox’s password from this file
 help-mail-add-ca = Trusts only the certificate authority in this PEM file, for this mailbox only
 help-mail-add-every = The time between checks [default: 15m]
 help-mail-add-yes = Sends the password to the servers without asking first

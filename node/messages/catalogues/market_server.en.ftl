@@ -2,17 +2,17 @@
 
 market-server-bad-round = A round must last between one second and one hour.
     .try = add --round 10m
-market-server-bad-country = "{ $name }" isn't a country code.
+market-server-bad-country = "{ $name }" isn’t a country code.
     .try = use two letters, as in --country FR,BE
-market-server-bad-category = "{ $name }" isn't a category.
+market-server-bad-category = "{ $name }" isn’t a category.
     .try = use energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
-market-server-bad-gossip = "{ $name }" isn't an address to listen on for other markets.
+market-server-bad-gossip = "{ $name }" isn’t an address to listen on for other markets.
     .try = add --gossip /ip4/0.0.0.0/tcp/4100
-market-server-bad-ban = "{ $name }" isn't a domain, a quote request or a market address.
+market-server-bad-ban = "{ $name }" isn’t a domain, a quote request or a market address.
     .try = write it like shop.example, i-4k7m2p9x or https://market.example
 market-server-running = A market is already running from { $home }.
     .try = stop it first, or give this one its own folder with --home
-market-server-other-home = { $home } holds a person's or company's Allod. A market needs its own folder.
+market-server-other-home = { $home } holds a person’s or company’s Allod. A market needs its own folder.
     .try = choose another folder with --home
 market-server-no-home = No market has run from { $home }.
     .try = add the --home you used with allod market serve
@@ -20,21 +20,21 @@ market-server-other-url = { $home } belongs to the market { $name }, and its quo
     .try = use that address with --url, or start a new market in another folder with --home
 market-server-newer = The market in { $home } was saved by a newer version of Allod.
     .try = install the latest version of Allod
-market-server-database = The market's database in { $home } couldn't be used: { $why }.
+market-server-database = The market’s database in { $home } couldn’t be used: { $why }.
     .try = check the disk; if the file is damaged, move the folder elsewhere and start again, and people will repost what was lost
 market-server-port-taken = Another program is already listening on { $name }.
     .try = stop that program, or choose another port
-market-server-not-listening = The market can't listen on { $name }: { $why }.
-    .try = use one of this computer's addresses and a port above 1023
-market-server-itself = That's this market's own address.
+market-server-not-listening = The market can’t listen on { $name }: { $why }.
+    .try = use one of this computer’s addresses and a port above 1023
+market-server-itself = That’s this market’s own address.
     .try = enter another market
 market-server-too-many-links = A market can only be linked to { $most } others.
     .try = allod market link
-market-server-no-such-link = You haven't added a link to the market { $name }.
+market-server-no-such-link = You haven’t added a link to the market { $name }.
     .try = allod market link
 market-server-no-such-wish = { $name } matches no quote request on the boards, or more than one.
-    .try = enter the quote request's full id
-market-server-no-such-ban = { $name } isn't banned here.
+    .try = enter the quote request’s full id
+market-server-no-such-ban = { $name } isn’t banned here.
     .try = allod market ban
 
 ## Results.
@@ -45,14 +45,14 @@ market-server-banned = { $name } is banned from this market. { $count ->
     [one] One message was removed.
    *[other] { $count } messages were removed.
  }
-market-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it's posted or passed on again.
+market-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted or passed on again.
 market-server-no-bans = Nothing is banned here.
-market-server-no-links = This market isn't linked to any others.
+market-server-no-links = This market isn’t linked to any others.
 market-server-link = { $state ->
     [linked] { $name } is linked. The two markets share their boards.
-    [one_sided] { $name } hasn't accepted this market. Nothing is shared until its operator adds yours too.
+    [one_sided] { $name } hasn’t accepted this market. Nothing is shared until its operator adds yours too.
     [idle] { $name } has been added, but nothing is shared until your market runs with --gossip.
-   *[unreachable] { $name } isn't responding, or is running without --gossip. Your market will keep trying.
+   *[unreachable] { $name } isn’t responding, or is running without --gossip. Your market will keep trying.
  }
 
 ## Help.
@@ -66,9 +66,9 @@ help-market-serve-gossip = Where it listens for linked markets, such as /ip4/0.0
 help-market-serve-country = Only host the boards for these countries
 help-market-serve-category = Only host the boards for these categories
 help-market-ban = Bans a domain, a quote request or another market from the market you run
-help-market-ban-what = A domain (with its subdomains), a quote request's id, or a market's https:// address; leave out to list the bans
+help-market-ban-what = A domain (with its subdomains), a quote request’s id, or a market’s https:// address; leave out to list the bans
 help-market-ban-undo = Lift this ban
-help-market-link = Shares your market's boards with another market, once its operator adds yours too
-help-market-link-url = The other market's address; leave out to list the links
+help-market-link = Shares your market’s boards with another market, once its operator adds yours too
+help-market-link-url = The other market’s address; leave out to list the links
 help-market-unlink = Stops sharing boards with another market
 help-market-unlink-url = An address listed by allod market link

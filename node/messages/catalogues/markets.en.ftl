@@ -29,7 +29,7 @@ node-markets-inviter-silent = No one responded, either directly or through { $ma
 node-markets-inviter-needs = No one responded at the addresses in this invitation. They only work on the same network, so you need a market to connect two homes.
     .try = check that they’re still running allod invite; if they’re on another network, ask them to run allod market add URL and invite you again
 node-markets-code-needs = No one responded at the address in this code. It only works on the company’s own network, so the company needs a market to be reached from anywhere else.
-    .try = use the company's Wi-Fi, or tell the company
+    .try = use the company’s Wi-Fi, or tell the company
 node-markets-not-allowed = Allod won’t contact { $market }, because someone else suggested it and it doesn’t have a public address.
     .try = if you trust it: allod market add { $market }
 node-markets-unreachable = The market { $market } didn’t respond.
@@ -48,15 +48,15 @@ node-markets-lacks = The market { $market } has nowhere to deliver this. The oth
     .try = allod markets
 node-markets-over = The market { $market } says that this quote request or offer has ended.
     .try = check the list again
-node-markets-refused = The market { $market } didn't accept this message.
-    .try = check this computer's clock, and that Allod is up to date: allod doctor
+node-markets-refused = The market { $market } didn’t accept this message.
+    .try = check this computer’s clock, and that Allod is up to date: allod doctor
 node-markets-failed = Something went wrong at the market { $market }.
     .try = try again later
 
 ## Output.
 
-markets-sees = The market sees your IP address, the times you're online and which addresses you talk to. It can't read what you lend.
-markets-sees-proxy = The market sees your proxy's IP address, the times you're online and which addresses you talk to. It can't read what you lend.
+markets-sees = The market sees your IP address, the times you’re online and which addresses you talk to. It can’t read what you lend.
+markets-sees-proxy = The market sees your proxy’s IP address, the times you’re online and which addresses you talk to. It can’t read what you lend.
 markets-add-ask = Contact { $market } and use it from now on?
 markets-added = You’re now using { $market }. Others can reach you through it when they can’t reach you directly.
 markets-added-selling = You’re now selling at { $market }. To see its quote requests: allod intents
@@ -66,7 +66,7 @@ markets-cut-off-lent = Warning: { $peers } may still be able to read what you le
 markets-removed-selling = Your offers will stay at that market until they expire, but you won’t know if someone chooses one there. To withdraw them, add the market again first.
 markets-none-own = You haven’t added any markets of your own. To add one: allod market add URL
 markets-by-invitation = { $market } is only used to reach { $peers }, because it was in their invitation. This stops once you’ve ended the connection (allod forget) and they’ve been told.
-markets-none = You aren't using any markets. You need one to connect two homes, or to get offers from companies you don't know: allod market add URL
+markets-none = You aren’t using any markets. You need one to connect two homes, or to get offers from companies you don’t know: allod market add URL
 markets-suggested = Included with Allod: { $market }
 markets-answers = responding
 markets-silent = not responding
@@ -78,8 +78,8 @@ markets-column-proxy = Proxy
 markets-online = online, through a market
 markets-column-shared = Markets in common
 markets-accept-names = This invitation goes through { $count ->
-    [one] the market { $markets } if the other side can't be reached directly. It sees
-   *[other] the markets { $markets } if the other side can't be reached directly. They see
+    [one] the market { $markets } if the other side can’t be reached directly. It sees
+   *[other] the markets { $markets } if the other side can’t be reached directly. They see
  } your IP address and when you two talk, but not what you lend.
 markets-accept-ask = Continue?
 markets-told-kept = { $count ->
@@ -95,7 +95,8 @@ markets-reach-none-shop = Customers outside your own network can’t reach you. 
 
 page-markets-title = Markets
 page-markets-link = See your markets
-page-markets-lead = Markets are optional. They pass on sealed messages when two computers can’t reach each other, for example in different homes. They also list quote requests and offers. You can use up to three.
+page-markets-lead = { markets-what } Markets are optional, and you can use up to three.
+markets-what = A market is a website that lists quote requests and offers, and passes on sealed messages when two computers can’t reach each other.
 page-markets-none = You aren’t using any markets.
 page-markets-none-own = You haven’t added any markets of your own.
 page-markets-by-invitation = { $market } is only used to reach { $peers }, because it was in their code. This stops once you’ve ended the connection and they’ve been told.
@@ -131,12 +132,12 @@ page-markets-taken-how = { $peer } hasn’t received it yet, but can collect it 
 ## Help.
 
 help-market = Adds or removes a market, or runs one
-help-market-more = Markets are optional. They pass sealed messages between people who can't reach each other directly, and list quote requests and offers. You can use up to three.
+help-market-more = { markets-what } Markets are optional, and you can use up to three.
 help-market-add = Adds a market, after telling you what it will see; if you already use it, replaces its options
 help-market-add-url = Its address, from an organisation or a friend
 help-market-add-sell = For a company with a verified website: energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
 help-market-add-area = Where you sell: a country (FR) or a region (FR-69); can be repeated
-help-market-add-proxy = Contact it only through this proxy, such as Tor's socks5://127.0.0.1:9050. A password typed here stays in your shell's history
+help-market-add-proxy = Contact it only through this proxy, such as Tor’s socks5://127.0.0.1:9050. A password typed here stays in your shell’s history
 help-market-remove = Stops using a market
 help-market-remove-url = An address listed by allod markets
 help-markets = Lists your markets and whether they’re responding

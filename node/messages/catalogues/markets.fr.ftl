@@ -95,7 +95,8 @@ markets-reach-none-shop = Hors de votre réseau, vos clients ne peuvent pas vous
 
 page-markets-title = Marchés
 page-markets-link = Voir vos marchés
-page-markets-lead = Un marché est facultatif. Il transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre, par exemple entre deux domiciles, et il fait circuler demandes de devis et offres. Vous pouvez en utiliser trois.
+page-markets-lead = { markets-what } Les marchés sont facultatifs, et vous pouvez en utiliser trois au plus.
+markets-what = Un marché est un site qui publie des demandes de devis et des offres, et qui transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre.
 page-markets-none = Vous n’utilisez aucun marché.
 page-markets-none-own = Vous n’avez ajouté aucun marché vous-même.
 page-markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont le code l’indiquait. Cela cesse quand vous mettez fin à la relation et que l’autre côté l’a appris.
@@ -131,7 +132,7 @@ page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y reti
 ## Aide.
 
 help-market = Ajoute ou retire un marché, ou en fait fonctionner un
-help-market-more = Un marché est facultatif. Il transmet des messages scellés entre ceux qui ne peuvent pas se joindre directement, et affiche des demandes de devis et des offres. Vous pouvez en utiliser trois.
+help-market-more = { markets-what } Les marchés sont facultatifs, et vous pouvez en utiliser trois au plus.
 help-market-add = Utilise un marché, après vous avoir dit ce qu’il verra ; s’il est déjà utilisé, remplace ses options
 help-market-add-url = Son adresse, donnée par une association ou un proche
 help-market-add-sell = Pour une entreprise au site web vérifié : energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other

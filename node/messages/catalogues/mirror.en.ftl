@@ -3,76 +3,76 @@
 mirror-none = There is no mirror.
     .try = allod mirror set --url-file FILE
 node-mirror-bad-url = { $fault ->
-    [options] The URL has an option that Allod doesn't recognise, or one with an incorrect value.
-    [sslmode] The URL's sslmode must be disable, allow, prefer, require, verify-ca or verify-full.
-    [roots] The URL's sslrootcert must be the full path of a file, or "system". With verify-ca it must be a file.
-   *[shape] The file doesn't contain a PostgreSQL URL on one line.
+    [options] The URL has an option that Allod doesn’t recognise, or one with an incorrect value.
+    [sslmode] The URL’s sslmode must be disable, allow, prefer, require, verify-ca or verify-full.
+    [roots] The URL’s sslrootcert must be the full path of a file, or "system". With verify-ca it must be a file.
+   *[shape] The file doesn’t contain a PostgreSQL URL on one line.
  }
     .try = use the format postgresql://USER:PASSWORD@HOST:5432/DATABASE?sslrootcert=/etc/ssl/database.pem, encoding special characters in the password (%40 for @)
-node-mirror-failed = The mirror wasn't set up. { mirror-why }
+node-mirror-failed = The mirror wasn’t set up. { mirror-why }
     .try = { mirror-why.try }
-node-mirror-not-emptied = Nothing was changed, because the mirror's current database couldn't be emptied. { mirror-why }
-    .try = again when it's working; or remove the copies there yourself, and add --yes to declare them gone
+node-mirror-not-emptied = Nothing was changed, because the mirror’s current database couldn’t be emptied. { mirror-why }
+    .try = again when it’s working; or remove the copies there yourself, and add --yes to declare them gone
 
 mirror-why = { $fault ->
-    [lost] The database can't be reached.
-    [silent] The database didn't respond in time.
-    [unencrypted] The database doesn't offer TLS that Allod can use.
-    [certificate] The database's certificate is for another host, has expired, or has no trusted root.
-    [roots] The root certificates couldn't be read.
-    [encoding] The database's encoding isn't UTF8.
-    [login] The database refused this user's login.
+    [lost] The database can’t be reached.
+    [silent] The database didn’t respond in time.
+    [unencrypted] The database doesn’t offer TLS that Allod can use.
+    [certificate] The database’s certificate is for another host, has expired, or has no trusted root.
+    [roots] The root certificates couldn’t be read.
+    [encoding] The database’s encoding isn’t UTF8.
+    [login] The database refused this user’s login.
     [unknown] The server has no database with that name.
-    [rights] This user isn't allowed to create or change the allod schema.
+    [rights] This user isn’t allowed to create or change the allod schema.
     [readonly] The database is read-only.
-    [fenced] The tables aren't as Allod left them, for example after a restore.
+    [fenced] The tables aren’t as Allod left them, for example after a restore.
     [replaced] Another copy of this Allod is now writing to the database.
-    [unreplicated] A change was cancelled before the database's replica received it.
+    [unreplicated] A change was cancelled before the database’s replica received it.
     [locks] Another program is holding locks on the tables or on many of their rows.
    *[refused] The database returned the error code { $sqlstate }.
  }
     .try = { $fault ->
-        [lost] check the URL's host and port, and that the server is running and accepts writes
+        [lost] check the URL’s host and port, and that the server is running and accepts writes
         [unencrypted] turn on ssl on the server; or, only on a network you trust, add sslmode=disable to the URL
         [certificate] use the host name on the certificate, and give its root in the URL: sslrootcert=/PATH/root.pem
         [roots] check that sslrootcert points to a PEM file that the running Allod can read
         [encoding] create a UTF8 database: createdb --encoding UTF8 --template template0 shop
-        [login] check the URL's user and password, and the server's pg_hba.conf
+        [login] check the URL’s user and password, and the server’s pg_hba.conf
         [unknown] create the database, or correct its name in the URL
-        [rights] make the URL's user the owner of the database, or of the allod schema and everything in it
+        [rights] make the URL’s user the owner of the database, or of the allod schema and everything in it
         [readonly] use the primary server in the URL
         [fenced] wait a moment while Allod refills them, then: allod mirror
         [replaced] stop one of the two, and on the other: allod mirror set --url-file FILE
         [locks] look for long transactions in pg_stat_activity
-       *[other] check the server's log
+       *[other] check the server’s log
      }
 
 ## Output.
 
 mirror-place = The mirror is the allod schema in { $database }.
-mirror-state-filling = It's being filled.
-mirror-state-current = It's up to date.
-mirror-state-behind = It's behind.
-mirror-down = The mirror is down, so customers aren't being told that copies of their data have been removed. { mirror-why }
+mirror-state-filling = It’s being filled.
+mirror-state-current = It’s up to date.
+mirror-state-behind = It’s behind.
+mirror-down = The mirror is down, so customers aren’t being told that copies of their data have been removed. { mirror-why }
     .try = { mirror-why.try }
 mirror-due = { $count ->
-    [one] One customer's rows are waiting
+    [one] One customer’s rows are waiting
    *[other] Rows for { $count } customers are waiting
  } to be updated.
-mirror-locked = The database won't let Allod change the rows for { $count ->
+mirror-locked = The database won’t let Allod change the rows for { $count ->
     [one] one customer
    *[other] { $count } customers
  }. Allod will keep trying.
     .try = look for long transactions in pg_stat_activity, and for your own keys that refer to the allod schema
 mirror-answers = no problems detected
 mirror-removed = The mirror has been removed.
-mirror-emptied = Its tables no longer hold your customers' rows. The database's logs and backups may still hold them.
+mirror-emptied = Its tables no longer hold your customers’ rows. The database’s logs and backups may still hold them.
 mirror-waiting = { $count ->
     [one] Shard { $shards } may still have
    *[other] Shards { $shards } may still have
- } rows in its tables. A shard removes them once it's running and can reach that database. Until then, its customers won't be told that copies of their data have been removed.
+ } rows in its tables. A shard removes them once it’s running and can reach that database. Until then, its customers won’t be told that copies of their data have been removed.
     .try = on that shard: allod mirror
-mirror-left = The previous database couldn't be emptied. You have declared that its copies are gone, and customers will be told so.
+mirror-left = The previous database couldn’t be emptied. You have declared that its copies are gone, and customers will be told so.
 mirror-file-open = Other users of this computer can read the URL: { HIDE($bare-path) }
 check-mirror = mirror
 
@@ -80,7 +80,7 @@ check-mirror = mirror
 
 help-mirror = Keeps what customers lend in your PostgreSQL database
 help-mirror-set = Creates the allod schema in a database and fills it; a previous database is emptied first
-help-mirror-set-url-file = The file containing the database's URL
-help-mirror-set-yes = If the previous database can't be emptied, declare that its copies are gone
-help-mirror-remove = Empties the mirror's tables and stops filling them
-help-mirror-remove-yes = If the database can't be emptied, declare that its copies are gone
+help-mirror-set-url-file = The file containing the database’s URL
+help-mirror-set-yes = If the previous database can’t be emptied, declare that its copies are gone
+help-mirror-remove = Empties the mirror’s tables and stops filling them
+help-mirror-remove-yes = If the database can’t be emptied, declare that its copies are gone

@@ -1,12 +1,12 @@
 ## Errors.
 
-cli-phrase-unseen = Your 24 words couldn't be shown because the output is full or closed. Setup in { $home } isn't finished.
+cli-phrase-unseen = Your 24 words couldn’t be shown because the output is full or closed. Setup in { $home } isn’t finished.
     .try = allod init, in a terminal
-cli-no-own-name = Allod needs your name and can't ask for it without a terminal.
+cli-no-own-name = Allod needs your name and can’t ask for it without a terminal.
     .try = allod init --name NAME
-cli-no-autostart = This system can't start Allod automatically: { $why }.
+cli-no-autostart = This system can’t start Allod automatically: { $why }.
     .try = allod run
-cli-service-silent = Allod was started but isn't responding.
+cli-service-silent = Allod was started but isn’t responding.
     .try = journalctl --user -u { $unit }
 cli-doctor-found = { $count } { $count ->
     [one] check needs
@@ -17,9 +17,9 @@ cli-doctor-found = { $count } { $count ->
 ## Output.
 
 init-done = Allod is ready, { $name }. Your data is in { $home }.
-init-phrase = These 24 words unlock your data if you forget the passphrase. Write them down on paper. They won't be shown again.
-init-phrase-alone = You need these 24 words to open a backup of your data. Write them down on paper. They won't be shown again.
-init-backup = The words alone can't restore your data. If you lose this computer, you'll also need a backup. Once Allod is running, choose a folder on another disk: allod backups set FOLDER
+init-phrase = These 24 words unlock your data if you forget the passphrase. Write them down on paper. They won’t be shown again.
+init-phrase-alone = You need these 24 words to open a backup of your data. Write them down on paper. They won’t be shown again.
+init-backup = The words alone can’t restore your data. If you lose this computer, you’ll also need a backup. Once Allod is running, choose a folder on another disk: allod backups set FOLDER
 init-next = What to do next:
     {"  "}allod run       starts Allod. Leave that window open and use another for the next steps.
     {"  "}allod me        saves your name, address and phone number, ready to lend.
@@ -36,28 +36,28 @@ run-ready = ready
 run-announced = Others are told to connect to:
 run-locked = Allod is locked. No one can reach you until you unlock it: allod unlock
 run-stands-by = This Allod is on standby. It will take over if the one serving its shard stops or fails.
-run-awaits-writer = This shard wasn't released. Allod will wait up to 10 seconds in case another Allod is still serving it.
+run-awaits-writer = This shard wasn’t released. Allod will wait up to 10 seconds in case another Allod is still serving it.
 run-stays = Leave this window open to keep Allod running. To start it with your computer: allod service install
 service-installed = Allod starts when you log in.
-service-needs-desktop = systemd isn't available for your account, so Allod only starts when you log in to a desktop.
-service-absent = Allod doesn't start automatically.
-service-runs = It's running now.
-service-rests = It isn't running now.
+service-needs-desktop = systemd isn’t available for your account, so Allod only starts when you log in to a desktop.
+service-absent = Allod doesn’t start automatically.
+service-runs = It’s running now.
+service-rests = It isn’t running now.
 stop-done = Allod has stopped.
 lock-done = Allod is locked. To unlock it again: allod unlock
 unlock-done = Allod is unlocked.
-status-up = { $name }'s Allod has been running for { $up } (version { $version }).
+status-up = { $name }’s Allod has been running for { $up } (version { $version }).
 status-sealed = Allod is locked. To unlock it: allod unlock
 status-shard = { $role ->
-    [standby] It's on standby for shard { $shard } and will take over if the Allod serving it stops or fails.
-   *[writer] It's serving shard { $shard }, which is stored in PostgreSQL.
+    [standby] It’s on standby for shard { $shard } and will take over if the Allod serving it stops or fails.
+   *[writer] It’s serving shard { $shard }, which is stored in PostgreSQL.
  }
 status-database-awaited = { $role ->
-    [standby] It's on standby for shard { $shard } and has been waiting for the database since { $since }.
-   *[writer] It has been waiting for the database since { $since }. Until the database is back, it can't serve anyone on shard { $shard }.
+    [standby] It’s on standby for shard { $shard } and has been waiting for the database since { $since }.
+   *[writer] It has been waiting for the database since { $since }. Until the database is back, it can’t serve anyone on shard { $shard }.
  }
 status-disk-short = The disk is nearly full, so others can send you very little. See: allod doctor
-status-disk-full = The disk is full, so Allod can't save anything new. See: allod doctor
+status-disk-full = The disk is full, so Allod can’t save anything new. See: allod doctor
 status-problem = Last problem: { $problem }
 status-records = Records
 status-announced = Announced
@@ -107,36 +107,36 @@ doctor-home-open = Other users of this computer can open { $path } ({ SYSTEM() -
    *[unix] mode { $mode }
  }).
     .try = { HIDE($bare-path) }
-doctor-home-odd = Something is wrong with Allod's folder: { $detail }
+doctor-home-odd = Something is wrong with Allod’s folder: { $detail }
     .try = allod --home with the right folder
-doctor-home-closed = Allod can't write to its folder: { $detail }.
-    .try = free up some space; if there's already enough, check the disk{ SYSTEM() ->
+doctor-home-closed = Allod can’t write to its folder: { $detail }.
+    .try = free up some space; if there’s already enough, check the disk{ SYSTEM() ->
     [linux] {" "}(sudo dmesg)
    *[other] {""}
  }
-doctor-not-running = Allod isn't running, so the database, history and network weren't checked.
+doctor-not-running = Allod isn’t running, so the database, history and network weren’t checked.
     .try = allod run
 doctor-vault-ok = protected by a passphrase
-doctor-vault-unprotected = no passphrase: anyone who can read Allod's folder can read your data
+doctor-vault-unprotected = no passphrase: anyone who can read Allod’s folder can read your data
     .try = allod passphrase
 doctor-vault-bad = Your key file is damaged ({ $detail }).
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
-doctor-vault-unread = Your key file couldn't be checked ({ $detail }). It may be intact.
+doctor-vault-unread = Your key file couldn’t be checked ({ $detail }). It may be intact.
     .try = allod run, which will tell you why
 doctor-store-ok = { $engine }, { $bytes } bytes
 doctor-store-damaged = The database is damaged: { $detail }
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
-doctor-store-unreadable = The database can't be read: { $detail }
+doctor-store-unreadable = The database can’t be read: { $detail }
     .try = allod stop, then allod run
 doctor-disk-ok = { $free } MiB free
 doctor-disk-short = Only { $free } MiB of disk space is left. Others can send you very little until { $kept } MiB is free again.
     .try = free up some space; you can still change your data and take details back
-doctor-disk-full = The disk is full, so Allod can't save anything new. It keeps { $reserve } KiB in reserve so you can take details back.
+doctor-disk-full = The disk is full, so Allod can’t save anything new. It keeps { $reserve } KiB in reserve so you can take details back.
     .try = free up some space; until then you can read your data, and take details back while the reserve lasts
-doctor-disk-used-up = The disk is full, and Allod's reserve is used up or missing. You may not be able to start Allod or take details back.
+doctor-disk-used-up = The disk is full, and Allod’s reserve is used up or missing. You may not be able to start Allod or take details back.
     .try = free up some space; 10 MiB is enough to take details back
-doctor-disk-no-reserve = { $free } MiB is free, but Allod has no space in reserve. If the disk filled up, you couldn't take details back.
-    .try = allod run, which creates the reserve; if Allod is already running, its disk can't reserve space, so keep some free
+doctor-disk-no-reserve = { $free } MiB is free, but Allod has no space in reserve. If the disk filled up, you couldn’t take details back.
+    .try = allod run, which creates the reserve; if Allod is already running, its disk can’t reserve space, so keep some free
 doctor-disk-unknown = free space unknown
 doctor-logs-ok = intact ({ $entries } { $entries ->
     [one] entry
@@ -149,50 +149,50 @@ doctor-logs-gaps = { $gaps } { $gaps ->
     .try = allod log --verify
 doctor-logs-locked = not checked, because Allod is locked
     .try = allod unlock
-doctor-logs-failed = couldn't be checked ({ $detail })
+doctor-logs-failed = couldn’t be checked ({ $detail })
     .try = allod log --verify
 doctor-clock-ok = looks right
 doctor-clock-early = The clock is set to a time before this program was built.
     .try = set the clock
-doctor-clock-back = The clock is { $seconds } seconds behind Allod's newest file.
+doctor-clock-back = The clock is { $seconds } seconds behind Allod’s newest file.
     .try = set the clock
-doctor-listen-public = Allod is listening on a public address. It hasn't checked whether your firewall lets others in.
-doctor-listen-market = Others reach you through a market when they can't reach you directly. You don't need to open a port.
+doctor-listen-public = Allod is listening on a public address. It hasn’t checked whether your firewall lets others in.
+doctor-listen-market = Others reach you through a market when they can’t reach you directly. You don’t need to open a port.
 doctor-listen-named = From another network, you can only be reached by those whose invitation included a market, and only through that market. To see who: allod markets
-doctor-market-silent = Your market { $market } isn't responding.
-    .try = check this computer's connection; if the market stays offline: allod market remove { $market }
-doctor-market-needed = { $peer } has no public address. If they're on another network and can't reach you either, you both need the same market.
+doctor-market-silent = Your market { $market } isn’t responding.
+    .try = check this computer’s connection; if the market stays offline: allod market remove { $market }
+doctor-market-needed = { $peer } has no public address. If they’re on another network and can’t reach you either, you both need the same market.
     .try = on both sides: allod market add URL; then ask them for an invitation and run: allod accept --moved { $peer }
-doctor-market-theirs = { $peer } can be reached at the market { $market }, which you don't use. Unless you can reach each other directly, they won't get any updates from you, even when you take something back.
+doctor-market-theirs = { $peer } can be reached at the market { $market }, which you don’t use. Unless you can reach each other directly, they won’t get any updates from you, even when you take something back.
     .try = allod market add { $market }
 doctor-listen-nearby = Only computers on your own network can reach you, but you can reach others. To connect two homes, you need a market.
-doctor-listen-private = Only computers on your own network can reach you, because all your addresses are private. Customers elsewhere can't connect or tell you when they take something back.
+doctor-listen-private = Only computers on your own network can reach you, because all your addresses are private. Customers elsewhere can’t connect or tell you when they take something back.
     .try = allod market add URL; or forward port { $port } to this computer, then: allod run --announce /dns/YOUR-NAME/tcp/{ $port } (or /ip4/OUTER-ADDRESS/tcp/{ $port })
-doctor-announce-public = Others are told to connect to { $addresses }. Allod hasn't checked whether that leads to this computer.
+doctor-announce-public = Others are told to connect to { $addresses }. Allod hasn’t checked whether that leads to this computer.
 doctor-announce-local = Others are given an external address, but Allod only accepts connections from this computer. They can only get through if a program here forwards their connections.
     .try = add --listen /ip4/0.0.0.0/tcp/{ $port } to allod run
 doctor-moved = { $count ->
     [one] { $count } customer only has an old address for you
    *[other] { $count } customers only have an old address for you
- }, such as { $address }. Unless it still leads here, they can't reach you to take something back.
-    .try = listen on the old address too (if it's forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain's file, which allod domain prints; or send a new invitation, which the customer accepts with allod accept --moved
+ }, such as { $address }. Unless it still leads here, they can’t reach you to take something back.
+    .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod domain prints; or send a new invitation, which the customer accepts with allod accept --moved
 doctor-listen-local = No one can reach you from another computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = No one can reach you from another computer, but you can reach others. To let them reach you: allod invite
 doctor-listen-none = No one can reach you, not even from this computer.
     .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers } in total, { $online } online
-doctor-peers-refused = A computer at the address for { $peers } responded but didn't recognise you. It may not be their computer, their Allod may be locked, they may have disconnected, or your data may have been restored on another computer.
+doctor-peers-refused = A computer at the address for { $peers } responded but didn’t recognise you. It may not be their computer, their Allod may be locked, they may have disconnected, or your data may have been restored on another computer.
     .try = the other computer, if there is one; otherwise ask them
-doctor-peers-waiting = Couldn't reach: { $peers }
+doctor-peers-waiting = Couldn’t reach: { $peers }
     .try = allod peers show NAME
 doctor-peers-older = Your data is older than the version last seen by { $peers }. Sharing with them has stopped.
     .try = the newer version of your data, if you have it; otherwise allod forget NAME, and ask the other side to do the same; then connect again
-doctor-peers-frozen = Your history doesn't match the one held by { $peers }.
+doctor-peers-frozen = Your history doesn’t match the one held by { $peers }.
     .try = allod forget NAME, and ask the other side to do the same; then connect again
 doctor-peers-restored = Your data was restored from a backup, so your loans to { $peers } are paused.
     .try = allod resume { $peer }
-doctor-peers-suspended = A * now gives each customer only their own records. Your loans to { $peers } that use a * are paused until you've checked them.
+doctor-peers-suspended = A * now gives each customer only their own records. Your loans to { $peers } that use a * are paused until you’ve checked them.
     .try = allod resume NAME
 doctor-peers-locked = not checked, because Allod is locked
     .try = allod unlock
@@ -206,10 +206,10 @@ doctor-gap-reads = If a malicious file takes over the process that reads it, thi
 doctor-gap-writes = If a malicious file takes over the process that reads it, this system lets it change your other files.
 doctor-gap-connects = If a malicious file takes over the process that reads it, this system lets it use the network.
 doctor-gap-starts = If a malicious file takes over the process that reads it, this system lets it start programs.
-doctor-gap-grows = This system doesn't limit the memory of the process that reads files. Allod monitors that process and stops it if it uses too much.
+doctor-gap-grows = This system doesn’t limit the memory of the process that reads files. Allod monitors that process and stops it if it uses too much.
 doctor-gap-memory = This system lets programs you run access your keys while Allod is unlocked.
 demo-start = Allod is set up and running for { $name }, in { $home }.
-demo-runs = It's running as process { $process }.
+demo-runs = It’s running as process { $process }.
 demo-import = Ana imports a contact file: { $file }.
 demo-imported = { $record } is saved. The city is { $city }.
 demo-pair = Ana shows an invitation as a QR code. The shop scans it, and they compare six words.
@@ -218,7 +218,7 @@ demo-refused = { $name } tries and is refused: { $what }
 demo-ask = The shop asks for her city and email address, and optionally her phone number, to deliver goods.
 demo-lend = Ana lends two of the three.
 demo-reads = { $name } reads { $path }: { $value }
-demo-change = Ana changes her city, and the shop's copy is updated.
+demo-change = Ana changes her city, and the shop’s copy is updated.
 demo-revoke = Ana takes both details back, then changes her city again.
 demo-purged = { $name } says it has removed its copy.
 demo-limits = The shop can no longer read anything newer. It may remember what it has already read. No program can take that back.
@@ -239,12 +239,12 @@ demo-failed = The demo stopped at "{ $step }": { $why }
 help-init = Sets up Allod and shows your 24 words
 help-init-name = Your name, as others will see it
 help-init-kind = person, or vendor for a company [default: person]
-help-init-no-passphrase = Don't use a passphrase: anyone who can read the folder can read your data
+help-init-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
 help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
 help-run = Runs Allod in this window until you press Ctrl-C
 help-run-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
 help-run-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
-help-run-first-visit = If Allod isn't set up yet, start with the setup page
+help-run-first-visit = If Allod isn’t set up yet, start with the setup page
 help-run-standby = With a store in PostgreSQL: wait, and take over if the Allod serving this shard stops or fails
 help-run-locked = Start locked and wait for allod unlock
 help-service = Starts Allod with your computer, or says whether it does
@@ -262,4 +262,4 @@ help-demo = Shows how lending works, with a made-up person and shop
 help-demo-keep = Leave both running afterwards
 help-doctor = Checks for problems and suggests how to fix them
 help-doctor-strict = Exit code 1 if something needs attention
-help-doctor-more = The exit code is 7 if your data is damaged, or if someone's history differs from yours.
+help-doctor-more = The exit code is 7 if your data is damaged, or if someone’s history differs from yours.

@@ -2,17 +2,17 @@
 
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
     .try = --expires 10m
-connected-already = You're already connected with { $peer }.
+connected-already = You’re already connected with { $peer }.
     .try = allod peers show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
 broken-off = The other side stopped before the six words were shown. You may already be connected.
     .try = allod peers
-too-many-open = You already have { $most } open invitations. That's the limit.
+too-many-open = You already have { $most } open invitations. That’s the limit.
     .try = allod invitations cancel
-not-an-invitation = This isn't an invitation. It starts with "{ $begins }", but invitations start with "ALLOD:".
+not-an-invitation = This isn’t an invitation. It starts with "{ $begins }", but invitations start with "ALLOD:".
     .try = the text that allod invite shows
 invitation-cut = The end of this invitation is missing.
     .try = copy all of it, or use --image
-invitation-damaged = There's a wrong character in this invitation.
+invitation-damaged = There’s a wrong character in this invitation.
     .try = copy it again, or use --image
 invitation-newer = This invitation was made with a newer version of Allod (format { $version }).
     .try = update Allod on this computer
@@ -22,41 +22,41 @@ invitation-expired = { $seconds ->
    *[other] This invitation expired { $seconds } seconds ago.
  }
     .try = ask them to run allod invite again; if they just did, check both clocks
-invitation-used = This invitation has already been used. If that wasn't you, someone else tried it.
+invitation-used = This invitation has already been used. If that wasn’t you, someone else tried it.
     .try = ask for a new one, sent a different way
 invitation-own = This is your own invitation.
-    .try = allod accept on the other person's computer
+    .try = allod accept on the other person’s computer
 inviter-silent = There was no response from the addresses in this invitation.
     .try = check that allod invite is still running there, and that you can reach their network
-moved-not-proved = The computer at the addresses in this invitation didn't prove that it's { $peer }. Nothing was changed.
+moved-not-proved = The computer at the addresses in this invitation didn’t prove that it’s { $peer }. Nothing was changed.
     .try = an invitation that comes from { $peer } itself (a large company must make it on the computer that holds your connection); if it has lost all its data, connect again from scratch: allod accept without --moved
 moved-silent = There was no response from { $peer } at the addresses in this invitation. Nothing was changed.
     .try = check that this computer is online, and ask { $peer } whether its Allod is running
-no-address = No one would be able to use your invitation, because Allod isn't listening on any address.
-    .try = allod doctor, which explains how to fix this, or allod accept with the other side's code
-pairing-failed = The connection was lost, or the computer that responded didn't create this invitation.
+no-address = No one would be able to use your invitation, because Allod isn’t listening on any address.
+    .try = allod doctor, which explains how to fix this, or allod accept with the other side’s code
+pairing-failed = The connection was lost, or the computer that responded didn’t create this invitation.
     .try = a new invitation
-words-differ = Not connected: you said the words don't match.
-    .try = a new invitation, seen on the other person's own screen
+words-differ = Not connected: you said the words don’t match.
+    .try = a new invitation, seen on the other person’s own screen
 other-declined = Not connected: the other person said no.
     .try = a new invitation, if you both want to connect
 pairing-timed-out = Not connected: no one confirmed in time.
     .try = a new invitation, with both people at their screens
-pairing-unheard = You confirmed, but { $peer } hasn't responded yet. Allod will wait for up to 30 days.
+pairing-unheard = You confirmed, but { $peer } hasn’t responded yet. Allod will wait for up to 30 days.
     .try = allod peers show { $peer }
-no-such-pairing = That invitation doesn't exist.
+no-such-pairing = That invitation doesn’t exist.
     .try = allod invitations
 pairing-cancelled = Not connected: the invitation was cancelled.
     .try = allod invite
-invite-nothing-asked = You gave a purpose but didn't ask for any details.
+invite-nothing-asked = You gave a purpose but didn’t ask for any details.
     .try = the same command with --ask contact/me/email
-cli-not-a-picture = { $file } isn't a PNG or JPEG image.
+cli-not-a-picture = { $file } isn’t a PNG or JPEG image.
     .try = a photo or a screenshot, or paste the text
 cli-picture-too-large = The image { $file } is too large.
     .try = a smaller image, or paste the text
 cli-no-code = No QR code could be read in { $file } ({ $width } x { $height }).
     .try = a closer photo taken straight on, or paste the text
-cli-other-code = The image contains a QR code, but it isn't an Allod invitation (it starts with "{ $begins }").
+cli-other-code = The image contains a QR code, but it isn’t an Allod invitation (it starts with "{ $begins }").
     .try = an image of the code that allod invite shows
 cli-code-too-long = The invitation is too long to fit in a QR code.
     .try = fewer addresses: allod run with one --listen
@@ -67,41 +67,41 @@ ask-invitation = Invitation (the text that starts with ALLOD:):{" "}
 ask-invitation-rest = The end is missing. Enter the rest:{" "}
 invite-how = Show this to the other person, or send it to them. They should run: allod accept
     It works until { $expires }, as long as this command is running.
-invite-unseen = The invitation couldn't be shown because the output is closed. It has been withdrawn.
+invite-unseen = The invitation couldn’t be shown because the output is closed. It has been withdrawn.
     .try = allod invite, with its output on the screen or in a file
 invite-too-small = This window is too small for the QR code: allod invite --png FILE
 invite-here = This code only works on this computer.
-invite-reach-none = To invite someone in another home, you need a market that's online: allod market add URL
+invite-reach-none = To invite someone in another home, you need a market that’s online: allod market add URL
 invite-reach-market = Your code includes your market, so it works from any network.
 invite-ways = Do you want to
       1  let other computers reach this one from now on, and show them the code
-      2  enter the company's code instead
+      2  enter the company’s code instead
 ask-way = 1 or 2?{" "}
 invite-picture = The QR code is in { $file }.
 accept-calling = Connecting…
-accept-missed = Allod can't reach { $peers } at the moment. If this invitation is from one of them, use it with: allod accept --moved NAME
+accept-missed = Allod can’t reach { $peers } at the moment. If this invitation is from one of them, use it with: allod accept --moved NAME
 moved-how = Allod will look for { $peer } at { $addresses }. No one else can respond as { $peer }.
-    Whoever is there will learn that you're looking for a company you know, but won't see anything you lend.
+    Whoever is there will learn that you’re looking for a company you know, but won’t see anything you lend.
 moved-ask = Is this invitation from { $peer }?
 moved-done = { $peer } has proved its identity at its new address.
 moved-caught-up = It has now received everything that was waiting for it.
-moved-not-caught-up = It hasn't yet confirmed everything that was waiting for it.
+moved-not-caught-up = It hasn’t yet confirmed everything that was waiting for it.
     .try = allod peers show { $peer }
 pairing-compare = Both screens must show the same words:
-pairing-account = This is for the account “{ $account }”. If that's the wrong account, say no.
-pairing-with = You're connecting with { $peer }.
+pairing-account = This is for the account “{ $account }”. If that’s the wrong account, say no.
+pairing-with = You’re connecting with { $peer }.
 pairing-ask = Does the other screen show the same words?
 pairing-waiting = Waiting for the other person to confirm…
-pairing-done = You're connected with { $peer }.
-pairing-next = You haven't lent anything yet. To lend something: allod grant { SHELL($peer) } contact/me/city --purpose delivery
+pairing-done = You’re connected with { $peer }.
+pairing-next = You haven’t lent anything yet. To lend something: allod grant { SHELL($peer) } contact/me/city --purpose delivery
     To ask for something: allod ask { SHELL($peer) } contact/me/city --purpose delivery
 pairing-others = { $count ->
     [one] Someone else tried this invitation once.
    *[other] Someone else tried this invitation { $count } times.
- } If that wasn't you, ask for a new one, sent a different way.
-pairing-by-code = Anyone can print a code or stick one over another. Connecting doesn't lend anything. Any request for details will wait for you to respond.
+ } If that wasn’t you, ask for a new one, sent a different way.
+pairing-by-code = Anyone can print a code or stick one over another. Connecting doesn’t lend anything. Any request for details will wait for you to respond.
 pairing-by-code-ask = Do you want to connect?
-pairing-by-code-next = You haven't lent anything yet. To see if the company has asked for anything: allod asks
+pairing-by-code-next = You haven’t lent anything yet. To see if the company has asked for anything: allod asks
     Before it links you to your account, it will compare these six words with you:
       { $words }
     To see them again: allod peers show { SHELL($peer) }
@@ -114,7 +114,7 @@ invitation-state-cancelled = cancelled
 
 ## Events and history.
 
-event-paired = you're connected with { $peer }
+event-paired = you’re connected with { $peer }
 event-pairing = connecting with someone
 log-paired-by-code = connected using a counter code; calls itself { $name } (not checked)
 log-paired = confirmed the words; calls itself { $name } (not checked)
@@ -127,7 +127,7 @@ help-invite-svg = Write the QR code to this SVG file
 help-invite-expires = How long the invitation works [default: 2m]
 help-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about
 help-invite-customer = Your own number for the customer, which they never see
-help-any-needed = A detail to ask for once you're connected, such as contact/me/email; can be repeated
+help-any-needed = A detail to ask for once you’re connected, such as contact/me/email; can be repeated
 help-any-welcome = An optional detail to ask for; can be repeated
 help-any-in-return = What they get in return
 help-any-lasts = How long you want it for, from the day they connect: 30d, 1y [default: until they take it back]

@@ -1,30 +1,30 @@
 ## Doubts after a restore.
 
-doubt-paused = { $peer } says it restored its data from a backup. In case the backup was stolen, it won't get anything from you until { $at }.
+doubt-paused = { $peer } says it restored its data from a backup. In case the backup was stolen, it won’t get anything from you until { $at }.
     .try = wait, or ask { $peer } whether it did this, then: allod resume { $peer }
-doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It won't get anything unless you say yes.
+doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It won’t get anything unless you say yes.
     .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
 doubt-rival-let-in = On { $at } two computers said they were { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days.
     .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }
-doubt-rival = On { $at } a second computer said it was { $peer }, but didn't take over. Someone may have a copy of that data.
+doubt-rival = On { $at } a second computer said it was { $peer }, but didn’t take over. Someone may have a copy of that data.
     .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }
 doubt-contested = Two computers say they are { $peer }. Sharing with both has stopped.
     .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore again and ask for your approval
-doubt-we-are-older = Your data here is older than the version { $peer } last saw. { $peer } may still be able to read what you lent from the newer version, even if it isn't listed here.
+doubt-we-are-older = Your data here is older than the version { $peer } last saw. { $peer } may still be able to read what you lent from the newer version, even if it isn’t listed here.
     .try = use the newer version of your data, if you have it; otherwise allod forget { $peer }, which ends its access once { $peer } can be reached
 doubt-we-are-replaced = { $peer } says another computer has taken your place using a copy of your data. Sharing with { $peer } has stopped.
     .try = tell { $peer } to end the connection, type allod forget { $peer }, then connect again
 doubt-we-are-contested = { $peer } has heard from two computers claiming to be you, and has stopped sharing with both.
     .try = stop Allod on your old computer, type allod forget { $peer }, then connect again
 doubt-we-have-a-rival = On { $at }, { $peer } heard from a second computer claiming to be you. That computer has a copy of your data.
-    .try = if it's yours, run allod stop on the one you no longer use; if not: allod forget { $peer }, then connect again
-doubt-we-are-paused = Because you restored your data, { $peer } won't lend you anything until { $at }.
+    .try = if it’s yours, run allod stop on the one you no longer use; if not: allod forget { $peer }, then connect again
+doubt-we-are-paused = Because you restored your data, { $peer } won’t lend you anything until { $at }.
     .try = wait, or tell { $peer } it was you, so it can end the pause
-doubt-we-are-connected = { $peer } is still connected to another of your computers and won't accept this one.
-    .try = allod stop on your old computer; if it isn't running there, tell { $peer }
-doubt-we-need-a-yes = { $peer } needs to approve this backup of your data, because it's very old, has been restored too often or is in use elsewhere.
+doubt-we-are-connected = { $peer } is still connected to another of your computers and won’t accept this one.
+    .try = allod stop on your old computer; if it isn’t running there, tell { $peer }
+doubt-we-need-a-yes = { $peer } needs to approve this backup of your data, because it’s very old, has been restored too often or is in use elsewhere.
     .try = tell { $peer } it was you, and leave Allod running
-peer-paused = { $peer } says it restored its data from a backup, and won't get anything from you for now.
+peer-paused = { $peer } says it restored its data from a backup, and won’t get anything from you for now.
     .try = allod resume { $peer }
 contested = Sharing with { $peer } has stopped because its data or yours is in use on two computers.
     .try = allod peers show { $peer }
@@ -32,26 +32,26 @@ no-backup-waits = No restored backup from { $peer } is waiting for your approval
     .try = allod peers show { $peer }
 told-paused = { $peer } will get this later. It says it restored its data from a backup, so your loans to it are paused.
     .try = allod peers show { $peer }
-told-contested = { $peer } won't get this because its data or yours is in use on two computers.
+told-contested = { $peer } won’t get this because its data or yours is in use on two computers.
     .try = allod peers show { $peer }
 peer-state-paused = paused: it restored a backup
 peer-state-contested = stopped: two computers using one name
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peers show
 log-doubt-lifted = ended the pause after a restore
-log-doubt-rival = heard from a second computer using the other side's name
+log-doubt-rival = heard from a second computer using the other side’s name
 log-doubt-paused = paused lending, because the other side restored a backup
-log-doubt-contested = stopped sharing, because two computers used the other side's name
+log-doubt-contested = stopped sharing, because two computers used the other side’s name
 
 ## Errors.
 
-no-peer = You're not connected with anyone called "{ $name }".{ $has-nearest ->
+no-peer = You’re not connected with anyone called "{ $name }".{ $has-nearest ->
     [yes] {" "}Did you mean { $nearest }?
    *[no] {""}
  }
     .try = allod peers
-bad-petname = You can't use "{ $name }" as a name. A name must be short. It can't contain a slash, start like an ID (a-, g-), or be "everybody" or "nobody".
+bad-petname = You can’t use "{ $name }" as a name. A name must be short. It can’t contain a slash, start like an ID (a-, g-), or be "everybody" or "nobody".
     .try = a short name, for example acme
-petname-taken = You're already using the name "{ $name }" for someone else.
+petname-taken = You’re already using the name "{ $name }" for someone else.
     .try = allod peers
 older-copy = Your data here is older than the version { $peer } last saw, so sharing with it has stopped.
     .try = the newer version of your data, if you have it; otherwise allod forget { $peer }, then connect again
@@ -59,26 +59,26 @@ forked = You and { $peer } have different histories. Both have been kept, but sh
     .try = allod forget { $peer }, and ask the other side to do the same; then connect again
 peer-closed = You and { $peer } are no longer connected.
     .try = allod invite
-peer-too-old = { $peer } uses an older version of Allod that can't read this. Nothing was sent.
+peer-too-old = { $peer } uses an older version of Allod that can’t read this. Nothing was sent.
     .try = ask them to update Allod, then try again
 peer-restored = Your data was restored from a backup, so your loans to { $peer } are paused.
     .try = allod resume { $peer }
-not-heard-yet = You haven't heard from { $peer } since your data was restored. It may know about changes that aren't in your backup.
+not-heard-yet = You haven’t heard from { $peer } since your data was restored. It may know about changes that aren’t in your backup.
     .try = again when { $peer } is online (allod peers)
 not-suspended = None of your loans to { $peer } are paused.
     .try = allod grants --given { $peer }
-peer-pending = You're not connected with { $peer } yet. You must both confirm the six words.
+peer-pending = You’re not connected with { $peer } yet. You must both confirm the six words.
     .try = allod invite
 
 ## Output.
 
-no-peers = You're not connected with anyone yet.
+no-peers = You’re not connected with anyone yet.
 calls-itself = { $name } (not checked)
 unproven = It calls itself { $name }; nobody has checked this.
 about-peer = This is about { $peer }.
 online = online
 never-seen = not seen yet
-bad-account = An account can't be called "{ $account }", because --about uses that word to mean all customers or none.
+bad-account = An account can’t be called "{ $account }", because --about uses that word to mean all customers or none.
     .try = the same command with the customer’s number
 only-companies-accounts = Only a company can give accounts to its customers.
     .try = allod peers rename OLD NEW
@@ -86,7 +86,7 @@ peer-account-set = { $has-account ->
     [yes] { $peer } now has the account { $account }.
    *[no] { $peer } no longer has an account.
  }
-peer-self-named = { $peer } may be a name they chose themselves, so you can't use it with --about. Check who they are, then set their account.
+peer-self-named = { $peer } may be a name they chose themselves, so you can’t use it with --about. Check who they are, then set their account.
     .try = allod peers account { $id } ACCOUNT
 peer-column-account = Account
 peer-column-id = Id
@@ -109,7 +109,7 @@ help-peers-account-remove = Remove the account; their records stay theirs
 peer-renamed = { $old } is now called { $new } on this computer.
 sync-started = { $has-peer ->
     [yes] Contacting { $peer }.
-   *[no] Contacting everyone you're connected with.
+   *[no] Contacting everyone you’re connected with.
  }
 no-grants-with = There are no loans between you and { $peer }.
 peer-state-paired = connected
@@ -117,8 +117,8 @@ peer-state-visited = in touch when something changes
 peer-column-next-visit = Next contact by
 peer-state-offline = offline
 peer-state-unreached = not reached
-peer-state-unanswered = hasn't responded
-peer-untold = { $peer } hasn't been told that it no longer gets { $things }, because Allod hasn't reached it since { $since }. { $reading ->
+peer-state-unanswered = hasn’t responded
+peer-untold = { $peer } hasn’t been told that it no longer gets { $things }, because Allod hasn’t reached it since { $since }. { $reading ->
     [until] It can still read its copy until { $until } at the latest.
     [over] Its access to its copy ended on { $until }.
    *[open] It can read its copy until it hears about this.
@@ -133,19 +133,19 @@ kind-person = person
 kind-vendor = company
 kind-agent = assistant
 peer-unreachable = no response from any of its addresses
-peer-refused = a computer at its address responded but didn't recognise you
+peer-refused = a computer at its address responded but didn’t recognise you
 concern-clock-ahead = The clock used by { $peer } is { $count } minutes ahead of yours. Taking back still works, but you may lose access to what it lends you.
     .try = check the date and time on this computer; if they are right, tell { $peer }
 concern-clock-behind = The clock used by { $peer } is { $count } minutes behind yours. Taking back still works, but it may lose access to what you lend.
     .try = check the date and time on this computer; if they are right, tell { $peer }
-concern-false-claim = { $peer } claimed that your data here is an older version but couldn't prove it. The claim was ignored.
+concern-false-claim = { $peer } claimed that your data here is an older version but couldn’t prove it. The claim was ignored.
     .try = ask { $peer } why; if you no longer trust it, allod forget { $peer }
 concern-old-keys = The keys you share with { $peer } are { $count } days old. They should change every month.
-    .try = allod sync { $peer }; if the keys don't change, ask it to update its software
+    .try = allod sync { $peer }; if the keys don’t change, ask it to update its software
 peer-by-code = You connected by using a counter code or choosing an offer. Before the company links an account, both sides compare these six words: { $words }
 concern-over-quota = The disk is nearly full, and { $peer } has used up its share. Anything it sends now will have to wait.
     .try = free up space on this disk
-concern-older = { $peer } uses an older version of Allod that can't read something you sent. It will be read once they update.
+concern-older = { $peer } uses an older version of Allod that can’t read something you sent. It will be read once they update.
     .try = ask them to update Allod
 concern-newer = { $peer } sent something that your Allod is too old to read. It will be kept until you update.
     .try = update Allod
@@ -166,13 +166,13 @@ log-resumed = listed what is still active after a restore
 log-closed = disconnected
 log-rekey = a step in the monthly key change
 log-speaks = said what its version of Allod can read
-log-too-old = can't read message { $seq } until Allod is updated
-log-dropped = received message { $seq } but won't act on it
+log-too-old = can’t read message { $seq } until Allod is updated
+log-dropped = received message { $seq } but won’t act on it
 log-breach = reported a data leak ({ $selectors }): “{ $text }”
 
 ## Help.
 
-help-peers = Lists the companies and people you're connected with
+help-peers = Lists the companies and people you’re connected with
 help-peers-show = Shows the details of one of them
 help-peers-rename = Changes what you call one of them
 help-peers-rename-old = The current name
@@ -224,15 +224,15 @@ page-end-takes-person = You’ll take back what { $peer } has. They must delete 
 
 only-companies = This is only for companies. This Allod belongs to a person.
     .try = allod --home FOLDER init --kind vendor
-system-unknown = There's no system called { $name }.
+system-unknown = There’s no system called { $name }.
     .try = allod systems
-system-name-taken = There's already a system called { $name }.
+system-name-taken = There’s already a system called { $name }.
     .try = allod systems
-system-bad-name = You can't use "{ $name }" as a system name. Use up to 64 letters and digits, with - _ or . between them.
+system-bad-name = You can’t use "{ $name }" as a system name. Use up to 64 letters and digits, with - _ or . between them.
     .try = allod systems add crm
-system-too-many = You already have { $most } systems. That's the limit.
+system-too-many = You already have { $most } systems. That’s the limit.
     .try = allod systems
-feed-bad-cursor = This isn't a cursor for the feed.
-    .try = send the "cursor" from the feed's last response, unchanged
+feed-bad-cursor = This isn’t a cursor for the feed.
+    .try = send the "cursor" from the feed’s last response, unchanged
 feed-old-cursor = This cursor is from before a restore, or from another company. Nothing was confirmed.
     .try = read the feed again from the beginning

@@ -1,6 +1,6 @@
 ## Errors.
 
-bad-path = "{ $path }" isn't a path. Write it like contact/me/email, in lower case without accents.
+bad-path = "{ $path }" isn’t a path. Write it like contact/me/email, in lower case without accents.
     .try = allod list
 needs-field = { $path } is a whole record. Choose one detail in it.
     .try = a path like contact/me/email; allod list shows yours
@@ -27,15 +27,15 @@ bad-value = The value for { $path } must be { $expected ->
         [map] a JSON object, for example {"{"}"a":"b"{"}"}
        *[other] another TYPE: { $path }:TYPE=VALUE
     }
-unknown-type = "{ $word }" isn't a type of value.
+unknown-type = "{ $word }" isn’t a type of value.
     .try = text, integer, decimal, boolean, date, instant, bytes, list or map
 value-too-large = The value for { $path } is { $bytes } bytes or more. The limit is 262,144.
     .try = a smaller file, or split the value
-bad-shape = The value for { $path } doesn't fit: a list or map can hold up to 1,024 simple values.
+bad-shape = The value for { $path } doesn’t fit: a list or map can hold up to 1,024 simple values.
     .try = a separate path for each inner list
 too-many-fields = { $record } already holds { $most } details, which is the limit for a record.
     .try = another record
-id-is-built-in = { $path } is the record's id and can't be changed.
+id-is-built-in = { $path } is the record’s id and can’t be changed.
     .try = another name
 no-record = There is no record { $record }.
     .try = allod list
@@ -48,9 +48,9 @@ about-another = { $path } is about { $about }, so no one else can get it.
     .try = allod grant { $about } { $path } --purpose PURPOSE
 about-taken = { $record } is about { $about }, so nothing was saved.
     .try = another id for the new record; or, to hand over everything in it: allod set { $record } --about { $name }
-about-unknown = No customer has the account "{ $name }", and you haven't given anyone that name.
+about-unknown = No customer has the account "{ $name }", and you haven’t given anyone that name.
     .try = allod peers
-about-not-chosen = "{ $name }" may be a name the customer chose, so it doesn't tell you who they are.{ $has-account ->
+about-not-chosen = "{ $name }" may be a name the customer chose, so it doesn’t tell you who they are.{ $has-account ->
     [yes] {" "}Their account is { $account }.
    *[no] {""}
  } Use their account or their id, { $id }. Or check who they are and assign their account.
@@ -61,9 +61,9 @@ about-us = --about is for companies. All your records are about you.
     .try = the same command without --about
 cli-too-much-at-once = These values are too large for one command. The limit is { $most } bytes.
     .try = several commands
-cli-no-value = You didn't give a value for { $path }.
+cli-no-value = You didn’t give a value for { $path }.
     .try = { $path }=VALUE, or the value on stdin
-cli-set-path = "{ $typed }" isn't a path. Write it like contact/me/street.
+cli-set-path = "{ $typed }" isn’t a path. Write it like contact/me/street.
     .try = allod set { $path }
 cli-lines-and-paths = { $paths } paths need a value, but stdin has { $lines } { $lines ->
     [one] line
@@ -77,7 +77,7 @@ set-usual-path = This is usually saved as { $path }. To save it there too: allod
 me-begins = These are the details companies ask for most. They stay on this computer until you lend them. Press Enter to leave one unchanged.
 me-ask = { $label }:{" "}
 me-ask-again = { $label } [{ $value }]:{" "}
-me-nothing = You haven't added any details about yourself yet. To add your name: allod set contact/me/name
+me-nothing = You haven’t added any details about yourself yet. To add your name: allod set contact/me/name
 me-lacking = Not added yet: { $details }.
 me-next = To change something: allod me --change
 value-of-bytes = ({ $bytes } bytes)
@@ -103,7 +103,7 @@ remove-ask = Permanently remove { $record }?
 remove-done = { $count } { $count ->
     [one] detail
    *[other] details
- } removed. Earlier backups aren't affected.
+ } removed. Earlier backups aren’t affected.
 no-records = There are no records.
 nothing-lent-here = Nothing there is currently lent to you.
 no-versions = There are no versions.
@@ -136,12 +136,12 @@ help-set = Saves one or more details
 help-set-concluded = For a company: marks these values as your conclusions about the customer, based on these criteria
 help-set-about = For a company: the only customer who can get the record (their account, a name you entered, or their id), or everybody, or nobody
 help-set-fields = PATH[:TYPE]=VALUE, PATH=@FILE, or PATH alone (asks for the value, or reads stdin)
-help-set-more = Either all values are saved or none are. A value in an argument shows in the process list and in the shell's history: give PATH alone and type the value, or send it on stdin. A single PATH takes all of stdin, and several take one line each. One trailing newline is dropped. If a value starts with @, type @@. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it, Allod uses the usual type for that path, then the type of its current value, then text.
+help-set-more = Either all values are saved or none are. A value in an argument shows in the process list and in the shell’s history: give PATH alone and type the value, or send it on stdin. A single PATH takes all of stdin, and several take one line each. One trailing newline is dropped. If a value starts with @, type @@. TYPE is text, integer, decimal, boolean, date, instant, bytes, list or map; without it, Allod uses the usual type for that path, then the type of its current value, then text.
 help-get = Shows your own details, or those lent to you
-help-get-purpose = Why you're reading it; required if it's lent for more than one purpose
+help-get-purpose = Why you’re reading it; required if it’s lent for more than one purpose
 help-get-reason = A few words that the lender will see, such as "order 7"
 help-get-more = If you ask for a single detail, only its value is printed.
-help-list = Lists records and what's in them, without the values
+help-list = Lists records and what’s in them, without the values
 help-list-prefix = A kind like contact, or a record like contact/me
 help-history = Shows every version of a detail
 help-remove = Permanently removes a detail or record, and tells anyone who gets updates to it

@@ -15,8 +15,8 @@ forget-done = You and { $peer } are no longer connected.{ $count ->
     [0] {""}
    *[other] {" "}Everything you lent has been taken back.
  }
-help-resume-backup = Accept a restored backup of their data that's waiting for your approval
+help-resume-backup = Accept a restored backup of their data that’s waiting for your approval
 help-resume = Resumes paused loans, after showing what would be sent
-help-resume-more = Restoring your data pauses all your loans. You can resume them once the other side has been online. A company's older loans with a * are paused too: check each customer's rows, and name the customer wherever one is missing, using allod set RECORD --about NAME.
+help-resume-more = Restoring your data pauses all your loans. You can resume them once the other side has been online. A company’s older loans with a * are paused too: check each customer’s rows, and name the customer wherever one is missing, using allod set RECORD --about NAME.
 help-forget = Disconnects from someone and ends all loans between you
-help-forget-more = They may remember what they've already read.
+help-forget-more = They may remember what they’ve already read.

@@ -4,24 +4,24 @@ rules-empty = A rule for lending needs a company. A rule for refusing needs a co
     .try = allod rules add --help
 rules-agent = { $peer } is an assistant, and you have to respond to assistants yourself.
     .try = allod asks --in
-rules-nothing-lent = There's nothing a rule can lend to { $peer }. A rule can only lend individual details that you've lent to that company yourself and haven't taken back, and never anything sensitive.
+rules-nothing-lent = There’s nothing a rule can lend to { $peer }. A rule can only lend individual details that you’ve lent to that company yourself and haven’t taken back, and never anything sensitive.
     .try = allod access { $peer }
 
 ## Output.
 
-rules-none = You don't have any rules yet.
+rules-none = You don’t have any rules yet.
 rules-added = Allod will follow this rule from now on. To remove it: allod rules remove { $id }
-rules-waiting = This rule would have refused a request for details from { $peer } that's still waiting. To refuse it: allod decline { $id }
-rules-ended = The rule has been removed. Existing loans aren't affected.
-rules-kept = Allod won't remind you about this loan again.
-rules-limits = It only gets what you've lent it yourself, for the same purpose and for no longer than before. It never gets your health details, ID documents or account numbers this way.
+rules-waiting = This rule would have refused a request for details from { $peer } that’s still waiting. To refuse it: allod decline { $id }
+rules-ended = The rule has been removed. Existing loans aren’t affected.
+rules-kept = Allod won’t remind you about this loan again.
+rules-limits = It only gets what you’ve lent it yourself, for the same purpose and for no longer than before. It never gets your health details, ID documents or account numbers this way.
 rules-lent = Your rule lent { $things } to { $peer } ({ $when }).
 rules-loan-over = This loan has ended.
-rules-keep = If you're happy with that: allod rules keep { $id }
+rules-keep = If you’re happy with that: allod rules keep { $id }
 rules-refuses = Always refused
 rules-lends = Gets the same details again
 rules-anybody = anyone
-rules-stranger = A company that isn't connected here
+rules-stranger = A company that isn’t connected here
 rules-anything = anything
 rules-nothing = nothing at the moment
 rules-any-purpose = any purpose
@@ -29,8 +29,8 @@ rules-same-purpose = as before
 rules-column-rule = Rule
 rules-column-does = Response
 rules-column-answered = Times used
-rules-beyond-purpose = It's asking for more than is usually needed for this purpose: { $things }.
-rules-beyond-before = It's asking for more than it did before: { $things }.
+rules-beyond-purpose = It’s asking for more than is usually needed for this purpose: { $things }.
+rules-beyond-before = It’s asking for more than it did before: { $things }.
 
 ## Events.
 
@@ -63,13 +63,13 @@ page-rules-what-account = your accounts
 page-rules-what-transaction = your payments
 page-rules-end = Remove this rule
 page-rules-gets = It will get { $things } when it asks again.
-page-rules-idle = It gets nothing at the moment. You’ll need to respond to its next request yourself.
+page-rules-idle = It gets nothing at the moment. You’ll need to respond yourself next time it asks.
 page-rules-answered = { $count ->
         [0] This rule hasn’t been used yet.
         [one] This rule responded to { $peer } on { $day }.
        *[other] This rule has responded { $count } times, most recently to { $peer } on { $day }.
     }
-page-rules-refuse = Refuse someone
+page-rules-refuse = Add a rule to refuse
 page-rules-who = Who do you always want to refuse?
 page-rules-who-hint = Choose a company, or what it asks for. It will only be told that you said no.
 page-rules-choose = Choose
@@ -95,11 +95,11 @@ page-rules-flags = Before you respond
 
 help-rules = Shows who is always refused, and who gets the same details again
 help-rules-add = Adds a rule that responds from now on without asking you
-help-rules-add-action = refuse, or lend (only what you've lent that company yourself before)
-help-rules-add-who = The company's name [otherwise anyone, which only works with refuse]
+help-rules-add-action = refuse, or lend (only what you’ve lent that company yourself before)
+help-rules-add-who = The company’s name [otherwise anyone, which only works with refuse]
 help-rules-add-purpose = Only for this purpose, such as marketing
 help-rules-add-what = Only for this detail or kind: contact/me/phone, transaction, or "contact/*" for other people
 help-rules-remove = Removes a rule
-help-rules-remove-rule = The rule's id
-help-rules-keep = Approves a loan made by a rule, so it's no longer shown first
-help-rules-keep-grant = The loan's id
+help-rules-remove-rule = The rule’s id
+help-rules-keep = Approves a loan made by a rule, so it’s no longer shown first
+help-rules-keep-grant = The loan’s id

@@ -1,13 +1,13 @@
 ## Errors of the database.
 
-node-database-file = { $path } couldn't be read: { $detail }.
-    .try = check the file's name and permissions; a home lists its two files in config.toml, under [store.postgres]
-node-database-url-typed = Allod takes the name of a file containing the URL, so that the password doesn't appear in the command's arguments.
-    .try = save the URL in a file that only you can read, and pass that file's name
+node-database-file = { $path } couldn’t be read: { $detail }.
+    .try = check the file’s name and permissions; a home lists its two files in config.toml, under [store.postgres]
+node-database-url-typed = Allod takes the name of a file containing the URL, so that the password doesn’t appear in the command’s arguments.
+    .try = save the URL in a file that only you can read, and pass that file’s name
 node-database-bad-url = { node-mirror-bad-url }
     .try = { node-mirror-bad-url.try }
 node-database-bad-secret = { $fault ->
-    [long] The secret file is larger than { $most } bytes, so it's probably the wrong file.
+    [long] The secret file is larger than { $most } bytes, so it’s probably the wrong file.
    *[short] The secret must have at least { $least } random bytes.
  }
     .try = pass the file your company already uses; or, for a new store, create one: { SYSTEM() ->
@@ -15,62 +15,62 @@ node-database-bad-secret = { $fault ->
    *[unix] (umask 077; head -c 32 /dev/urandom | base64 > store.secret)
  }
 node-database-failed = { $fault ->
-    [rights] The database user isn't allowed to create or change the allod_store schema.
+    [rights] The database user isn’t allowed to create or change the allod_store schema.
     [fenced] The allod_store schema is missing some of its tables.
    *[other] { mirror-why }
  }
     .try = { $fault ->
-        [rights] make the URL's user the owner of the database, or of the allod_store schema and everything in it
-        [fenced] restore the whole schema from the database's backup, then: allod store restored
-        [unreplicated] bring the database's replica back online, then try again
+        [rights] make the URL’s user the owner of the database, or of the allod_store schema and everything in it
+        [fenced] restore the whole schema from the database’s backup, then: allod store restored
+        [unreplicated] bring the database’s replica back online, then try again
        *[other] { mirror-why.try }
      }
-node-database-empty = This database doesn't contain an Allod store.
-    .try = check the database's name in the URL; to move a company's first home into it: allod store move --url-file FILE --secret-file FILE
+node-database-empty = This database doesn’t contain an Allod store.
+    .try = check the database’s name in the URL; to move a company’s first home into it: allod store move --url-file FILE --secret-file FILE
 node-database-version = The store in this database is version { $found }, but this Allod only supports version { $wanted }. Nothing was changed.
-    .try = use the same release of Allod as the company's other machines
+    .try = use the same release of Allod as the company’s other machines
 node-database-wrong-secret = The store in this database was created with a different secret. Nothing was changed.
     .try = pass the secret file that was used for allod store move, or check that the URL points to the right database
 node-database-damaged = The data stored as "{ $column }" in the database is damaged, or someone has changed it.
     .try = restore the database from its backup, then: allod store restored
-node-database-has-vault = This home keeps its keys in PostgreSQL, where the secret file protects them. It has no passphrase and can't be locked.
+node-database-has-vault = This home keeps its keys in PostgreSQL, where the secret file protects them. It has no passphrase and can’t be locked.
     .try = keep the secret file safe; to take the keys out of memory: allod stop
 node-shard-unknown = The database has no shard with this number.
     .try = check the number; to add a shard: allod store join --url-file FILE --secret-file FILE --shard new
-node-shard-filling = Shard { $shard } is incomplete because the command creating it hasn't finished.
+node-shard-filling = Shard { $shard } is incomplete because the command creating it hasn’t finished.
     .try = { $shard ->
         [0] in the home that was being moved, repeat: allod store move --url-file FILE --secret-file FILE
        *[other] in a new home: allod store join --url-file FILE --secret-file FILE --shard { $shard }
      }
 node-shard-fenced = Another Allod has taken over this shard, so this one has stopped.
     .try = to run it as a standby: allod run --standby
-node-shard-went-back = The database has been rolled back and is missing changes it had confirmed. Allod won't communicate with this shard's customers until you decide what to do.
+node-shard-went-back = The database has been rolled back and is missing changes it had confirmed. Allod won’t communicate with this shard’s customers until you decide what to do.
     .try = if a newer copy of the database exists, use that instead; otherwise accept the loss: allod store restored
-node-shard-given-up = Allod stopped while the database wasn't responding. Its last change may or may not have been saved.
+node-shard-given-up = Allod stopped while the database wasn’t responding. Its last change may or may not have been saved.
     .try = when the database is back: allod run
 node-database-file-passing = Allod reads { $path } every time it starts, so it must be a regular, permanent file.
-    .try = a file that only you can read, outside the home's "store" folder
-node-database-broke-off = The database stopped responding or refused a change, so this command didn't finish. Nothing was lost.
-    .try = check the server's log and free space, then repeat the command
+    .try = a file that only you can read, outside the home’s "store" folder
+node-database-broke-off = The database stopped responding or refused a change, so this command didn’t finish. Nothing was lost.
+    .try = check the server’s log and free space, then repeat the command
 node-shard-of-another = Shard { $shard } of this database belongs to another home, which calls itself "{ $name }". Nothing was changed.
     .try = check the URL, since each company needs a database of its own; to serve that company, in a new home: allod store join --url-file FILE --secret-file FILE --shard { $shard }
-node-shard-lost = The database has no shard { $shard }. If it was rolled back to before that shard was added, it has none of that shard's customers.
+node-shard-lost = The database has no shard { $shard }. If it was rolled back to before that shard was added, it has none of that shard’s customers.
     .try = check the URL and look for a newer copy of the database; otherwise they must connect again, and a new home must replace this one: allod store join --url-file FILE --secret-file FILE --shard new
 node-shard-served = An Allod is serving shard { $shard } right now. Nothing was changed.
     .try = only if the database was restored to an earlier state: stop every Allod for this shard, then try again
-node-shard-not-behind = There's no sign that shard { $shard } was rolled back, but a new home wouldn't be able to tell. Nothing was changed.
+node-shard-not-behind = There’s no sign that shard { $shard } was rolled back, but a new home wouldn’t be able to tell. Nothing was changed.
     .try = only if the database was restored to an earlier state, because this pauses everything customers lend for 72 hours: allod store restored --yes
 node-shard-too-many = This company has 256 shards, which is the maximum.
     .try = allod store join --url-file FILE --secret-file FILE --shard NUMBER
 node-shard-contested = Another command has changed this shard in the meantime, so this one has stopped.
     .try = let the other one finish, then: allod doctor
-node-move-person = Only a company can keep its store in PostgreSQL. Your own data doesn't need a database.
+node-move-person = Only a company can keep its store in PostgreSQL. Your own data doesn’t need a database.
     .try = to take your data to another computer: allod backup FILE
-node-move-from-copy = This database already holds this company's store, which came from another copy of this home. Nothing was changed.
-    .try = don't run this copy alongside it; to use the database's store, in a new home: allod store join --url-file FILE --secret-file FILE --shard 0
-node-move-elsewhere = This home already points to a store in PostgreSQL, and these files don't point to it in the same way. Nothing was changed.
-    .try = use the files listed under [store.postgres] in { $path }, and PostgreSQL's own tools to change servers; only if the move never finished and that database is gone, remove that table
-node-move-differs = The database didn't return what was copied into it. This home keeps its own store.
+node-move-from-copy = This database already holds this company’s store, which came from another copy of this home. Nothing was changed.
+    .try = don’t run this copy alongside it; to use the database’s store, in a new home: allod store join --url-file FILE --secret-file FILE --shard 0
+node-move-elsewhere = This home already points to a store in PostgreSQL, and these files don’t point to it in the same way. Nothing was changed.
+    .try = use the files listed under [store.postgres] in { $path }, and PostgreSQL’s own tools to change servers; only if the move never finished and that database is gone, remove that table
+node-move-differs = The database didn’t return what was copied into it. This home keeps its own store.
     .try = check that nothing else is writing to the allod_store schema, then repeat the command
 node-move-none = This home keeps its store locally, not in PostgreSQL.
     .try = to go back to a backup, in a new home: allod restore FILE
@@ -83,16 +83,16 @@ store-moved = The store is now in PostgreSQL as shard 0, with { $rows } encrypte
    *[other] rows
  }. This home only holds settings.
 store-moved-passphrase = The secret has replaced your passphrase, which Allod no longer asks for.
-store-moved-secret = Keep a copy of { $secret }, separate from the database's backups. Anyone who has both can read everything. Without the secret, not even your 24 words can open the database.
+store-moved-secret = Keep a copy of { $secret }, separate from the database’s backups. Anyone who has both can read everything. Without the secret, not even your 24 words can open the database.
 store-moved-next = Next: allod run --standby
 store-joined = { $home } is a home for shard { $shard } of { $name }. It only holds settings.
-store-joined-standby = Give every home for this shard the same "announce" in config.toml, listing all their addresses, and set this one's [gateway]. Then: allod run --standby
+store-joined-standby = Give every home for this shard the same "announce" in config.toml, listing all their addresses, and set this one’s [gateway]. Then: allod run --standby
 store-joined-new = The shard is new and has no customers yet. It can start serving once shard 0 has run on this database. Set "announce" and [gateway] in its config.toml. Then: allod run --standby
-store-restored-ask = There's no sign that shard { $shard } was rolled back. Continuing will pause everything its customers lend for 72 hours. Was the database restored to an earlier state?
+store-restored-ask = There’s no sign that shard { $shard } was rolled back. Continuing will pause everything its customers lend for 72 hours. Was the database restored to an earlier state?
 store-restored = Shard { $shard } will continue from what the database holds now. Later changes are lost.
-store-restored-pause = You can't read what its customers lend until they send it again. Each customer's Allod waits 72 hours from its next contact with you, unless the customer ends the pause. What they took back stays taken back.
+store-restored-pause = You can’t read what its customers lend until they send it again. Each customer’s Allod waits 72 hours from its next contact with you, unless the customer ends the pause. What they took back stays taken back.
 store-restored-lost = Customers who are no longer in the database must connect again. Open invitations have ended, and what you lend or give is paused until you run: allod resume CUSTOMER
-store-restored-systems = The feed restarts and the mirror is refilled. Keys, systems and counter codes are back to how they were, so you'll need to repeat any removals: allod keys
+store-restored-systems = The feed restarts and the mirror is refilled. Keys, systems and counter codes are back to how they were, so you’ll need to repeat any removals: allod keys
 store-restored-others = Other shards were rolled back with the same database: { $shards }. Before you start them, repeat this command in one home for each.
 store-restored-next = Next: allod run --standby
 store-backup = It only contains shard { $shard } and its customers. Restoring it creates an ordinary home without a database, which must never run at the same time as this shard.
@@ -105,7 +105,7 @@ check-shards = all shards
 check-replicas = replicas
 doctor-file-open = Other users of this computer can read { $path }.
     .try = { HIDE($bare-path) }
-doctor-postgres-ok = it's responding, the secret opens its store, and the version matches
+doctor-postgres-ok = it’s responding, the secret opens its store, and the version matches
 doctor-shard-sampled = only { $count } customers were checked, because checking all of them would block this shard for minutes
 doctor-shard-ok = shard { $shard } is complete and no older than when this home last saw it
 doctor-shards-ok = { $count ->
@@ -124,28 +124,28 @@ doctor-shards-went-back = The database was rolled back for { $count ->
     .try = if no newer copy of the database exists, in one home for each: allod store restored
 doctor-replicas-ok = a change is only confirmed once a replica has it too
 doctor-replicas-none = warning: PostgreSQL shows no replica. Unless your provider copies its disk, losing that server means a restore, and a 72-hour pause for every customer
-doctor-replicas-unknown = PostgreSQL is set to wait for a replica, but this user isn't allowed to see whether it does; the pg_monitor role would allow this
+doctor-replicas-unknown = PostgreSQL is set to wait for a replica, but this user isn’t allowed to see whether it does; the pg_monitor role would allow this
 doctor-replicas-behind = The database confirms changes before any replica has them. A failover could lose some of them, which would stop sharing with the customers affected.
     .try = make a replica synchronous: synchronous_mode and synchronous_mode_strict in Patroni, or synchronous_standby_names in PostgreSQL
 doctor-replicas-missing = The database is waiting for a replica, but none is connected. Nothing can be saved.
     .try = start a replica
 doctor-replicas-no-fsync = The database confirms changes before writing them to disk, so a power cut can lose or damage them.
     .try = set fsync = on in postgresql.conf
-doctor-shard-stopped = Allod isn't running here, so the stored rows, history and network weren't checked.
+doctor-shard-stopped = Allod isn’t running here, so the stored rows, history and network weren’t checked.
     .try = allod run, or allod run --standby
-doctor-standby = on standby, and will take over if this shard's writer stops
-doctor-writer-waits = The database hasn't confirmed anything for several seconds, so Allod can't serve anyone until it does.
+doctor-standby = on standby, and will take over if this shard’s writer stops
+doctor-writer-waits = The database hasn’t confirmed anything for several seconds, so Allod can’t serve anyone until it does.
     .try = check the database and its replicas; Allod will resume automatically
 
 ## Help.
 
-help-store = Keeps a company's store in PostgreSQL, for standbys and shards
-help-store-move = Moves this stopped home's store and keys into PostgreSQL; it can be interrupted and repeated
-help-store-move-url-file = The file containing the database's URL
+help-store = Keeps a company’s store in PostgreSQL, for standbys and shards
+help-store-move = Moves this stopped home’s store and keys into PostgreSQL; it can be interrupted and repeated
+help-store-move-url-file = The file containing the database’s URL
 help-store-move-secret-file = A file with at least 32 random bytes, which protects the keys in place of a passphrase
 help-store-join = Creates a home that only holds settings, for a standby or for a new shard
-help-store-join-url-file = The file containing the database's URL
+help-store-join-url-file = The file containing the database’s URL
 help-store-join-secret-file = The secret file that was used to move the store
 help-store-join-shard = The number of a shard, or "new" to add one
-help-store-restored = Accepts that the database was rolled back; this shard's customers are paused for 72 hours
+help-store-restored = Accepts that the database was rolled back; this shard’s customers are paused for 72 hours
 help-store-restored-yes = Declare a rollback even though no home has detected one

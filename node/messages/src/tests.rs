@@ -115,7 +115,7 @@ fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
         Messages::of(lang).two_lines(msg!(failure.id, ..failure.facts.into())).0
     };
     let unknown = PhraseError::UnknownWord { position: 7 };
-    assert!(said(Lang::English, unknown).starts_with("Word 7 isn't in Allod's list"));
+    assert!(said(Lang::English, unknown).starts_with("Word 7 isn’t in Allod’s list"));
     assert!(said(Lang::French, unknown).starts_with("Le mot 7 est inconnu"));
     let few = PhraseError::WordCount { found: 23 };
     assert_eq!(said(Lang::French, few), "Il faut 24 mots, et vous en avez donné 23.");
@@ -275,7 +275,7 @@ fn thousands_stand_apart_in_the_way_of_the_language() {
         "1\u{202f}234\u{202f}567 informations enregistrées."
     );
     let process = facts!(process = 21_810_u64);
-    assert_eq!(Messages::of(Lang::English).text(msg!("demo-runs", ..process)), "It's running as process 21810.");
+    assert_eq!(Messages::of(Lang::English).text(msg!("demo-runs", ..process)), "It’s running as process 21810.");
 }
 
 #[test]
@@ -289,10 +289,21 @@ fn french_has_no_break_spaces_and_no_straight_apostrophes() {
 }
 
 #[test]
+fn english_has_straight_quotes_only_around_the_arguments_of_a_command() {
+    let english = source(Lang::English);
+    let is_straight = |line: &&str| {
+        let quoted = if line.contains("allod ") { line.matches(" '").count() } else { 0 };
+        !line.starts_with('#') && line.matches('\'').count() != 2 * quoted
+    };
+    let straight: Vec<_> = english.lines().filter(is_straight).collect();
+    assert!(straight.is_empty(), "{straight:#?}");
+}
+
+#[test]
 fn what_the_system_refuses_is_said_in_the_readers_language() {
     let said = |lang, why: String| Messages::of(lang).text(msg!("cli-file-failed", path = "x", why));
     let denied = || io::Error::from_raw_os_error(libc::EACCES).to_string();
-    assert_eq!(said(Lang::English, denied()), "x couldn't be read or written: you don't have permission to open it.");
+    assert_eq!(said(Lang::English, denied()), "x couldn’t be read or written: you don’t have permission to open it.");
     assert!(said(Lang::French, denied()).ends_with(": vous n’avez pas le droit de l’ouvrir."));
     let folder = io::Error::from(io::ErrorKind::IsADirectory).to_string();
     assert!(said(Lang::French, folder).ends_with(": c’est un dossier."));
@@ -304,7 +315,7 @@ fn what_a_peer_sends_cannot_move_the_cursor_or_turn_text_around() {
     let nasty = "a\u{1b}[31m\u{202e}b\rc\u{200f}\u{7}\nd\u{2066}";
     assert_eq!(plain(nasty), "a[31mb c d");
     let (what, _) = Messages::of(Lang::English).two_lines(msg!("no-peer", name = nasty));
-    assert_eq!(what, "You're not connected with anyone called \"a[31mb c d\".");
+    assert_eq!(what, "You’re not connected with anyone called \"a[31mb c d\".");
     assert_eq!(plain_lines("a\tb\nc\u{1b}"), "a\tb\nc");
     assert_eq!(plain("a\u{200b}c\u{2060}m\u{feff}e\u{e0041}"), "acme", "what nobody sees is not there");
 }
@@ -313,7 +324,7 @@ fn what_a_peer_sends_cannot_move_the_cursor_or_turn_text_around() {
 fn names_in_what_to_try_are_quoted_for_a_shell() {
     let facts = facts!(peer = "Jeanne d'Arc", path = "transaction/*/amount");
     let (what, attempt) = Messages::of(Lang::English).two_lines(msg!("no-grant", ..facts));
-    assert_eq!(what, "Jeanne d'Arc isn't lending you transaction/*/amount.");
+    assert_eq!(what, "Jeanne d'Arc isn’t lending you transaction/*/amount.");
     assert_eq!(attempt, "allod ask 'Jeanne d'\\''Arc' 'transaction/*/amount' --purpose PURPOSE");
     let next = Messages::of(Lang::English).text(msg!("pairing-next", peer = "a; reboot"));
     assert!(next.contains("allod grant 'a; reboot' contact/me/city --purpose delivery"), "{next}");

@@ -190,7 +190,7 @@ fn missing_fields(
             summary { span { (msg!("page-ask-missing", things = mention_own(&fields))) } }
             (context.opened_form(format!("/set/again?then=/asks/{id}"), html! {
                 @for field in fields { (Field::text(field, bdi(&selector_label(&locale(), field)), like(field))) }
-                (submit("page-keep"))
+                (submit("page-save"))
             }))
         }
     }

@@ -317,7 +317,7 @@ mod tests {
         }
         for verb in all.get_subcommands().filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name())) {
             let after = verb.get_after_long_help().unwrap().to_string();
-            assert!(after.contains("{\"") && after.contains("JSON doesn't"), "{verb}");
+            assert!(after.contains("{\"") && after.contains("JSON doesn’t"), "{verb}");
         }
     }
 

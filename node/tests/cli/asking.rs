@@ -370,7 +370,7 @@ fn words_that_nobody_said_are_the_same_are_different() {
     let talk = talk(&[accepted, ended], "accept ALLOD:ABC", &[(YES_NO, "")]);
     assert_eq!((talk.status, talk.asked(order)), (5, Some(r#"{"same":false}"#)), "{}", talk.screen);
     assert!(talk.screen.contains("1 abaca  2 abbey"), "{}", talk.screen);
-    assert!(talk.screen.contains("you said the words don't match"), "{}", talk.screen);
+    assert!(talk.screen.contains("you said the words don’t match"), "{}", talk.screen);
     // A peer that is not paired yet cannot be looked up.
     assert!(talk.screen.contains("calls itself acme; nobody has checked this"), "{}", talk.screen);
 }

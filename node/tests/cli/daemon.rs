@@ -309,7 +309,7 @@ fn keys_are_kept_out_of_the_swap_where_there_is_no_limit_to_that() {
     let mut command = Command::new("/bin/sh");
     command.args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"]).stdin(Stdio::null());
     if !command.arg("true").status().unwrap().success() {
-        println!("not applicable: the limit can't be lifted here");
+        println!("not applicable: the limit can’t be lifted here");
         return;
     }
     let run = place.run();

@@ -275,7 +275,7 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
         Lang::ALL.map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
-    assert_eq!(english.0, "This is plain text, which Allod can't read.");
+    assert_eq!(english.0, "This is plain text, which Allod can’t read.");
     assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
     assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
     assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
@@ -338,8 +338,8 @@ fn a_damaged_export_gives_what_can_be_read() {
     assert_eq!(
         skips(&imported),
         [
-            "record 1, age: \"number\" isn't a type",
-            "record 1, Bad: \"Bad\" can't be a name: start with a to z, then use a to z, 0 to 9, _ . -, up to 64 characters",
+            "record 1, age: \"number\" isn’t a type",
+            "record 1, Bad: \"Bad\" can’t be a name: start with a to z, then use a to z, 0 to 9, _ . -, up to 64 characters",
             "record 1, id: the name \"id\" is reserved",
             "record 2: this has no \"record\" in the form kind/id, or no \"fields\"",
             "record 3: this has no \"record\" in the form kind/id, or no \"fields\""

@@ -47,7 +47,7 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
     assert!(peers.contains("not reached") && !peers.contains("connected"), "{peers}");
     for said in [peers, says(&ana, "peers show shop"), says(&ana, "access shop")] {
         assert!(
-            said.contains("hasn't been told that it no longer gets your city") && said.contains("--moved"),
+            said.contains("hasn’t been told that it no longer gets your city") && said.contains("--moved"),
             "{said}"
         );
     }
@@ -115,7 +115,7 @@ fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
     shop.start();
     shop.awaits_refusal(CITY, "ana", "expired");
     until("she reads why it ended", 30, || {
-        says(&ana, &format!("access {CITY}")).contains("computer's clock was ahead")
+        says(&ana, &format!("access {CITY}")).contains("computer’s clock was ahead")
     });
 }
 

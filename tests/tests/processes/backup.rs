@@ -444,7 +444,7 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     let mut limited = Command::new("sh");
     limited.args(["-c", "ulimit -f 500; exec \"$0\" \"$@\""]).arg(plain.get_program()).args(plain.get_args());
     let refused = Outcome::of(&mut limited, b"").json().unwrap_err();
-    assert!(refused.exit == 1 && refused.message.contains("couldn't be read or written"), "{refused:?}");
+    assert!(refused.exit == 1 && refused.message.contains("couldn’t be read or written"), "{refused:?}");
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
     let refused = alice.refused(&format!("backup {}", place.join("no/alice.backup").display()));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));

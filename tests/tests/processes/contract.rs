@@ -354,7 +354,7 @@ fn help_completions_and_manual_are_there_without_a_home(engine: Engine) {
     }
     let help = nobody.types("--help").said();
     assert!(help.contains("Unknown codes mean failure"), "{help}");
-    assert!(nobody.types("set --help").said().to_lowercase().contains("history"), "set warns of the shell's history");
+    assert!(nobody.types("set --help").said().to_lowercase().contains("history"), "set warns of the shell’s history");
     let wrong = nobody.types("stauts");
     assert_eq!(wrong.exit, 2);
     assert!(wrong.stderr.contains("status"), "{wrong}");

@@ -42,10 +42,10 @@ fn a_node_that_may_write_no_larger_file_says_so_and_loses_nothing(engine: Engine
         }
         assert!(kept < 200, "the limit was never met");
     };
-    assert!(refused.message.contains("couldn't write") || refused.message.contains("stopped"), "{refused:?}");
+    assert!(refused.message.contains("couldn’t write") || refused.message.contains("stopped"), "{refused:?}");
     let (exit, said) = alice.ended();
     assert_eq!(exit, 1, "{said}");
-    assert!(said.contains("couldn't be read or written"), "{said}");
+    assert!(said.contains("couldn’t be read or written"), "{said}");
     alice.inside.clear();
     alice.start();
     for each in 0..kept {
@@ -72,7 +72,7 @@ fn a_home_whose_phrase_nobody_saw_is_none() {
             .unwrap();
         let said = String::from_utf8_lossy(&ended.stderr);
         assert_eq!(ended.status.code(), Some(1), "{case}: {said}");
-        assert!(said.starts_with("Your 24 words couldn't be shown"), "{case}: {said}");
+        assert!(said.starts_with("Your 24 words couldn’t be shown"), "{case}: {said}");
         let refused = Outcome::of(&mut alice.daemon_command(), b"");
         assert!(refused.exit == 1 && refused.stderr.contains("was interrupted"), "{case}: {refused}");
     }

@@ -114,7 +114,7 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
     let folder = format!("collect add {}", world.place().display());
     for line in ["set thing/new/a=1", &lend_again, "peers rename shop other", "invite --yes", &folder] {
-        assert_eq!(alice.refused(line).message, "The disk is full. This change wasn't saved.", "{line}");
+        assert_eq!(alice.refused(line).message, "The disk is full. This change wasn’t saved.", "{line}");
     }
     assert_eq!(alice.does("status")["last_problem"]["id"], "status-disk-full");
     for round in 0..8 {
@@ -172,7 +172,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     assert_eq!(examined(&alice), "doctor-disk-used-up");
     if engine == Engine::Sled {
         // sled writes a snapshot at each start, while redb may find space inside its file.
-        assert_eq!(alice.refused("run").message, "Allod can't start because the disk is full.");
+        assert_eq!(alice.refused("run").message, "Allod can’t start because the disk is full.");
     }
     disk.free();
     alice.start();

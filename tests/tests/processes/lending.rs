@@ -77,7 +77,7 @@ fn the_three_modes_differ(engine: Engine) {
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
     let refused = shop.reads("contact/me/c", from).unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
-    assert_eq!(refused.message, "alice has to be online for you to read this, and it didn't respond.");
+    assert_eq!(refused.message, "alice has to be online for you to read this, and it didn’t respond.");
 
     alice.start();
     until("the live one is read again", 20, || shop.reads("contact/me/c", from).is_ok_and(|value| value == "2"));

@@ -260,17 +260,17 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         assert!(!format!("{refused:?}").contains(PASSWORD), "{refused:?}");
     };
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
-    refuses(PASSWORD, 2, "doesn't contain a PostgreSQL URL");
+    refuses(PASSWORD, 2, "doesn’t contain a PostgreSQL URL");
     refuses(&url("localhost", &format!("shop?{PASSWORD}=1")), 2, "an option");
     refuses(&url("localhost", "shop?sslmode=verify"), 2, "sslmode");
     refuses(&url("localhost", "shop?sslmode=verify-ca"), 2, "sslrootcert");
-    refuses(&url("localhost", "shop").replace(PASSWORD, "wrong"), 8, "refused this user's login");
+    refuses(&url("localhost", "shop").replace(PASSWORD, "wrong"), 8, "refused this user’s login");
     refuses(&url("localhost", PASSWORD), 8, "no database with that name");
     refuses(&url("localhost", "latin"), 8, "UTF8");
-    refuses(&url("localhost", "postgres"), 8, "isn't allowed to create");
-    refuses(&url("localhost", "shop?sslmode=require"), 8, "doesn't offer TLS");
+    refuses(&url("localhost", "postgres"), 8, "isn’t allowed to create");
+    refuses(&url("localhost", "shop?sslmode=require"), 8, "doesn’t offer TLS");
     // This address reaches the same server, and is not known to be on this machine.
-    refuses(&url("0.0.0.0", "shop?sslmode=prefer"), 8, "doesn't offer TLS");
+    refuses(&url("0.0.0.0", "shop?sslmode=prefer"), 8, "doesn’t offer TLS");
     refuses(&format!("postgresql://{}?connect_timeout=1", silent.local_addr().unwrap()), 8, "in time");
     let root = database.certify("localhost").display().to_string();
     refuses(&url("localhost", "shop?sslmode=require"), 8, "certificate");
@@ -301,11 +301,11 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     let socket =
         format!("postgresql://postgres@/postgres?host={}&port={}", database.place().display(), database.port());
     database.sql("ALTER ROLE shop PASSWORD 'another'");
-    refuses(&socket, 1, "couldn't be emptied");
+    refuses(&socket, 1, "couldn’t be emptied");
     refuses(
         &trusted.replace("//shop:", "//postgres:").replace("channel_binding=require&", ""),
         1,
-        "couldn't be emptied",
+        "couldn’t be emptied",
     );
     assert_eq!(database.sql("SELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"), "0");
     set(&shop, &trusted.replace(PASSWORD, "another"), "").unwrap();

@@ -151,12 +151,12 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     all_refuse(
         &Company::at(&world, "mysql://shop:hunter2@127.0.0.1/shop").files(),
         2,
-        "doesn't contain a PostgreSQL URL",
+        "doesn’t contain a PostgreSQL URL",
     );
     all_refuse(
         &Company::at(&world, &url.replace("postgres@", "shop:hunter2@")).files(),
         8,
-        "refused this user's login",
+        "refused this user’s login",
     );
     all_refuse("--url-file postgresql://shop:hunter2@127.0.0.1/shop --secret-file x", 2, "name of a file");
     let short = Company::at(&world, &url);

@@ -141,7 +141,7 @@ fn two_people_compare_the_words_at_their_terminals(engine: Engine) {
     for side in [&mut inviting, &mut accepting] {
         let (exit, lines) = side.end();
         assert_eq!(exit, 0, "{lines:#?}");
-        assert!(lines.iter().any(|line| line.contains("You're connected with")), "{lines:#?}");
+        assert!(lines.iter().any(|line| line.contains("You’re connected with")), "{lines:#?}");
     }
     assert_eq!(alice.items("peers")[0]["state"], "paired");
     assert!(alice.items("grants").is_empty());

@@ -64,7 +64,7 @@ fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300", "the same four records");
 
     let bare = format!("import {}", put(&world, "bare.csv", &BARE.replace("03/", "05/")));
-    let answers = [("What’s in the rows?", "1"), keep, keep, keep, keep, ("Payroll, you received 900.00", "y")];
+    let answers = [("What does the file contain?", "1"), keep, keep, keep, keep, ("Payroll, you received 900.00", "y")];
     assert_eq!(talk(&ana, &bare, &answers), Some(0));
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300 900 -60 -25");
 }

@@ -92,7 +92,7 @@ fn words_and_invitations_that_nobody_saw_are_failures() {
         for line in [line.to_owned(), format!("{line} --json")] {
             assert_eq!([unread(), full()].map(|stdout| exit(node, &line, stdout)), [1, 1], "{line}");
             let closed = without_stdout(node, &line);
-            assert!(closed.exit == 1 && closed.stderr.contains("couldn't be shown"), "{closed}");
+            assert!(closed.exit == 1 && closed.stderr.contains("couldn’t be shown"), "{closed}");
         }
     }
     assert!(ben.home.join("unfinished").exists());
@@ -110,7 +110,7 @@ fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
     };
     let (mut inviting, accept) = invited();
     if let Some(mut terminal) = shell(&format!("{} | true", in_shell(&alice, &accept))) {
-        terminal.line_with("Allod didn't ask you");
+        terminal.line_with("Allod didn’t ask you");
         assert_ne!(inviting.end().0, 0);
     }
     let (mut inviting, accept) = invited();

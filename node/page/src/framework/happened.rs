@@ -244,7 +244,7 @@ fn is_own(thing: &Thing) -> bool {
 
 fn own_name(thing: &Thing) -> Markup {
     match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
-        Some(answer) => say(msg!("page-happened-answer", label = allod_messages::answers::label(lang(), answer))),
+        Some(answer) => say(msg!("answers-mention", label = allod_messages::answers::label(lang(), answer))),
         None if is_own(thing) => things::yours(&locale(), &thing.label).render(),
         None => bdi(&thing.label),
     }

@@ -231,11 +231,11 @@ async fn record(context: PageContext, path: String) -> PageResult {
                     }
                 }
                 (Field::text("is", "page-write-down", ""))
-                (submit("page-keep"))
+                (submit("page-save"))
             }))
         }
         @if lacks_birthday {
-            (context.drawer("page-add-birthday", "/set", "page-keep", html! {
+            (context.drawer("page-add-birthday", "/set", "page-save", html! {
                 (hidden_field("path", format!("{ME}/birthday")))
                 (Field::birthday("value"))
             }))

@@ -164,7 +164,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
                     (Field::text(name, if is_date { hinted(label, "page-date-example") } else { label }, ""))
                 }
             }
-            (submit_or("page-keep", "/data", "page-not-now"))
+            (submit_or("page-save", "/data", "page-not-now"))
         }))
     })
 }

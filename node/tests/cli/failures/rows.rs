@@ -53,8 +53,8 @@ const MORNING: u64 = 1_795_511_400_000;
 
 pub fn usage_rows() -> Vec<Row> {
     vec![
-        row("frobnicate", Alone, 2, "usage", "There's no \"frobnicate\" command.", "allod --help"),
-        row("stauts", Alone, 2, "usage", "There's no \"stauts\" command. Did you mean status?", "allod --help"),
+        row("frobnicate", Alone, 2, "usage", "There’s no \"frobnicate\" command.", "allod --help"),
+        row("stauts", Alone, 2, "usage", "There’s no \"stauts\" command. Did you mean status?", "allod --help"),
         row("get", Alone, 2, "usage", "allod get needs a path.", "allod get contact/me/phone"),
         row("access", Alone, 2, "usage", "allod access needs a path or a name.", "allod access contact/me/phone"),
         row(
@@ -70,18 +70,18 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"--form\" isn't expected here. Did you mean --from?",
+            "\"--form\" isn’t expected here. Did you mean --from?",
             "allod get --help",
         ),
-        row("status extra", Alone, 2, "usage", "\"extra\" isn't expected here.", "allod status --help"),
-        row("list --limit 0", Alone, 2, "usage", "\"0\" can't be used with --limit <N>.", "allod list --help"),
+        row("status extra", Alone, 2, "usage", "\"extra\" isn’t expected here.", "allod status --help"),
+        row("list --limit 0", Alone, 2, "usage", "\"0\" can’t be used with --limit <N>.", "allod list --help"),
         row("list --limit", Alone, 2, "usage", "--limit <N> needs a value.", "allod list --help"),
         row(
             "status --lang de",
             Alone,
             2,
             "usage",
-            "\"de\" can't be used with --lang <LANG>. Choose from: en, fr.",
+            "\"de\" can’t be used with --lang <LANG>. Choose from: en, fr.",
             "allod status --help",
         ),
         row(
@@ -89,7 +89,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "--passphrase-file <FILE> and --no-passphrase can't be used together.",
+            "--passphrase-file <FILE> and --no-passphrase can’t be used together.",
             "allod init --help",
         ),
         row(
@@ -121,7 +121,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"number\" isn't a type of value.",
+            "\"number\" isn’t a type of value.",
             "text, integer, decimal, boolean, date, instant, bytes, list or map",
         ),
         row(
@@ -129,7 +129,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"Contact/me/x\" isn't a path. Write it like contact/me/street.",
+            "\"Contact/me/x\" isn’t a path. Write it like contact/me/street.",
             "allod set contact/me/street",
         ),
         row(
@@ -137,7 +137,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "You didn't give a value for contact/me/city.",
+            "You didn’t give a value for contact/me/city.",
             "contact/me/city=VALUE, or the value on stdin",
         ),
         with_stdin(
@@ -156,7 +156,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"soon\" isn't a date or time you can use with --until.",
+            "\"soon\" isn’t a date or time you can use with --until.",
             "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
         ),
         row(
@@ -164,7 +164,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Allod doesn't recognise the purpose \"adverts\". Closest matches: TargetedAdvertising, AgeVerification, \
+            "Allod doesn’t recognise the purpose \"adverts\". Closest matches: TargetedAdvertising, AgeVerification, \
              DeliveryOfGoods.",
             "--purpose with one of these",
         ),
@@ -173,7 +173,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"1w\" isn't a duration you can use with --lease.",
+            "\"1w\" isn’t a duration you can use with --lease.",
             "10s, 10m, 24h, 30d or 1y",
         ),
         row(
@@ -189,7 +189,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"excel\" can't be used with --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
+            "\"excel\" can’t be used with --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
             "allod import --help",
         ),
         row(
@@ -221,7 +221,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            format!("\"nothing\" isn't an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
+            format!("\"nothing\" isn’t an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
             "--until with one of these",
         ),
         row(
@@ -229,7 +229,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"yesterday\" isn't a date or time you can use with --since.",
+            "\"yesterday\" isn’t a date or time you can use with --since.",
             "30d, 2026-12-31 or 2026-12-31T18:00:00Z",
         ),
         row(
@@ -237,7 +237,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"soon\" isn't a duration you can use with --expires.",
+            "\"soon\" isn’t a duration you can use with --expires.",
             "10s, 10m, 24h, 30d or 1y",
         ),
         row(
@@ -245,21 +245,21 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"tcsh\" can't be used with <SHELL>. Choose from: bash, elvish, fish, powershell, zsh.",
+            "\"tcsh\" can’t be used with <SHELL>. Choose from: bash, elvish, fish, powershell, zsh.",
             "allod completions --help",
         ),
-        row("man frobnicate", Alone, 2, "usage", "There's no \"frobnicate\" command.", "allod --help"),
+        row("man frobnicate", Alone, 2, "usage", "There’s no \"frobnicate\" command.", "allod --help"),
     ]
 }
 
 pub fn lonely_rows() -> Vec<Row> {
     vec![
-        row("status", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("get contact/me/email", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("log --follow", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("watch", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("stop", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("export --to out.json", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("status", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("get contact/me/email", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("log --follow", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("watch", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("stop", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("export --to out.json", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
         row(
             "export --format zip",
             Alone,
@@ -268,16 +268,16 @@ pub fn lonely_rows() -> Vec<Row> {
             "A ZIP file can’t be shown on screen.",
             "allod export --to all.zip",
         ),
-        row("revoke g-1", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("revoke acme", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("forget acme", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
-        row("invite", Alone, 3, "not_running", "Allod isn't running for HOME.", "allod run"),
+        row("revoke g-1", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("revoke acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("forget acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("invite", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
         row(
             "accept ALLOD:AAAA",
             Alone,
             1,
             "invalid",
-            "There's a wrong character in this invitation.",
+            "There’s a wrong character in this invitation.",
             "copy it again, or use --image",
         ),
         row(
@@ -301,7 +301,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "Allod needs your name and can't ask for it without a terminal.",
+            "Allod needs your name and can’t ask for it without a terminal.",
             "allod init --name NAME",
         ),
         row(
@@ -309,7 +309,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "Allod needs a new passphrase and can't ask for it without a terminal.",
+            "Allod needs a new passphrase and can’t ask for it without a terminal.",
             "the same command with --passphrase-file FILE, or with --no-passphrase",
         ),
         row(
@@ -317,7 +317,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "Allod needs a new passphrase and can't ask for it without a terminal.",
+            "Allod needs a new passphrase and can’t ask for it without a terminal.",
             "the same command with --new-passphrase-file FILE, or with --no-passphrase",
         ),
         row(
@@ -325,7 +325,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             6,
             "locked",
-            "The passphrase file missing can't be read: it doesn't exist.",
+            "The passphrase file missing can’t be read: it doesn’t exist.",
             "--passphrase-file with a UTF-8 file you have permission to read",
         ),
         row(
@@ -333,16 +333,16 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             4,
             "not_found",
-            "The file missing.jpg doesn't exist.",
+            "The file missing.jpg doesn’t exist.",
             "another path",
         ),
-        row("import missing.vcf", Alone, 4, "not_found", "The file missing.vcf doesn't exist.", "another path"),
+        row("import missing.vcf", Alone, 4, "not_found", "The file missing.vcf doesn’t exist.", "another path"),
         row(
             "set contact/me/note=@.",
             Alone,
             1,
             "failed",
-            ". couldn't be read or written: it's a folder.",
+            ". couldn’t be read or written: it’s a folder.",
             "another path",
         ),
         row(
@@ -350,7 +350,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             4,
             "not_found",
-            "The file missing.png doesn't exist.",
+            "The file missing.png doesn’t exist.",
             "another path",
         ),
         row(
@@ -358,7 +358,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             1,
             "invalid",
-            "home/vault isn't a PNG or JPEG image.",
+            "home/vault isn’t a PNG or JPEG image.",
             "a photo or a screenshot, or paste the text",
         ),
         row(
@@ -366,7 +366,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             1,
             "already_exists",
-            "home/vault already exists. It wasn't overwritten.",
+            "home/vault already exists. It wasn’t overwritten.",
             "another name",
         ),
         row(
@@ -374,7 +374,7 @@ pub fn lonely_rows() -> Vec<Row> {
             Alone,
             4,
             "not_found",
-            "The folder missing doesn't exist. Nothing was written.",
+            "The folder missing doesn’t exist. Nothing was written.",
             "mkdir missing, or another path",
         ),
         with_stdin(
@@ -431,7 +431,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/peers/acme", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -439,7 +439,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/grants?peer=acme&limit=500", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -447,7 +447,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", "/v1/peers/a", engine(Refusal::NoPeer { name: "a".into(), nearest: "A".into() })),
             4,
             "not_found",
-            "You're not connected with anyone called \"a\". Did you mean A?",
+            "You’re not connected with anyone called \"a\". Did you mean A?",
             "allod peers",
         ),
         row(
@@ -455,7 +455,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/peers/acme/forget", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -463,7 +463,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/peers/acme/resume", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -471,7 +471,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/sync", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -479,7 +479,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/asks", no_peer()),
             4,
             "not_found",
-            "You're not connected with anyone called \"acme\".",
+            "You’re not connected with anyone called \"acme\".",
             "allod peers",
         ),
         row(
@@ -487,7 +487,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("GET", "/v1/grants/g-1", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
             4,
             "not_found",
-            "There's no loan with the id g-1.",
+            "There’s no loan with the id g-1.",
             "allod grants",
         ),
         row(
@@ -495,7 +495,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/grants/g-1/revoke", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
             4,
             "not_found",
-            "There's no loan with the id g-1.",
+            "There’s no loan with the id g-1.",
             "allod grants",
         ),
         row(
@@ -523,7 +523,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::NoGrantFrom { peer: ana(), path: path() })),
             5,
             "no_grant",
-            "ana isn't lending you contact/me/email.",
+            "ana isn’t lending you contact/me/email.",
             "allod ask ana contact/me/email --purpose PURPOSE",
         ),
         row(
@@ -551,7 +551,7 @@ pub fn refused_rows() -> Vec<Row> {
             ),
             5,
             "lease_over",
-            "You haven't heard from ana since 2026-11-24 09:10 UTC, so your copy could only be read until 2026-11-24 10:10 UTC.",
+            "You haven’t heard from ana since 2026-11-24 09:10 UTC, so your copy could only be read until 2026-11-24 10:10 UTC.",
             "allod peers show ana",
         ),
         row(
@@ -567,7 +567,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::NoLiveAnswer { peer: ana() })),
             8,
             "unreachable",
-            "ana has to be online for you to read this, and it didn't respond.",
+            "ana has to be online for you to read this, and it didn’t respond.",
             "allod peers show ana",
         ),
         row(
@@ -575,7 +575,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("GET", get, engine(Refusal::TooManyReads { peer: ana(), path: path(), most: 60 })),
             5,
             "declined",
-            "You've read contact/me/email from ana 60 times in an hour. That's the limit.",
+            "You’ve read contact/me/email from ana 60 times in an hour. That’s the limit.",
             "again in an hour",
         ),
         row(
@@ -607,7 +607,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/set", engine(Refusal::DiskFull {})),
             1,
             "failed",
-            "The disk is full. This change wasn't saved.",
+            "The disk is full. This change wasn’t saved.",
             "free up some space, then try again",
         ),
         row(
@@ -615,7 +615,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/set", NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into()),
             1,
             "failed",
-            "The disk is full, and Allod is stopping. It doesn't know whether this change was saved.",
+            "The disk is full, and Allod is stopping. It doesn’t know whether this change was saved.",
             "allod doctor; then start Allod again and check whether the change was saved (allod grants, allod log)",
         ),
         row(
@@ -635,7 +635,7 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/accept", engine(Refusal::NotAnInvitation { begins: "https:exampl".into() })),
             1,
             "invalid",
-            "This isn't an invitation. It starts with \"https:exampl\", but invitations start with \"ALLOD:\".",
+            "This isn’t an invitation. It starts with \"https:exampl\", but invitations start with \"ALLOD:\".",
             "the text that allod invite shows",
         ),
         row(
@@ -651,7 +651,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/accept", engine(Refusal::ConnectedAlready { peer: "ana".into() })),
             1,
             "already_exists",
-            "You're already connected with ana.",
+            "You’re already connected with ana.",
             "allod peers show ana; if this is someone else, or they no longer know you, the same command with --name and a different name",
         ),
         row(
@@ -659,7 +659,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/accept", engine(Refusal::InvitationUsed {})),
             1,
             "conflict",
-            "This invitation has already been used. If that wasn't you, someone else tried it.",
+            "This invitation has already been used. If that wasn’t you, someone else tried it.",
             "ask for a new one, sent a different way",
         ),
         row(
@@ -683,7 +683,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/peers/acme/rename", engine(Refusal::PetnameTaken { name: "ana".into() })),
             1,
             "already_exists",
-            "You're already using the name \"ana\" for someone else.",
+            "You’re already using the name \"ana\" for someone else.",
             "allod peers",
         ),
         row(
@@ -691,7 +691,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused("POST", "/v1/unlock", NodeRefusal::WrongPassphrase {}.into()),
             6,
             "locked",
-            "That isn't the right passphrase.",
+            "That isn’t the right passphrase.",
             "again, or allod passphrase --from-phrase with your 24 words",
         ),
         row(
@@ -699,17 +699,17 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh("POST", "/v1/mail/servers", NodeRefusal::MailNeedsOauth { mailbox: "ana@hotmail.fr".into() }.into()),
             5,
             "needs_oauth",
-            "The provider for ana@hotmail.fr doesn't accept passwords from apps, only its own sign-in (OAuth), which \
-             Allod doesn't support. Install the Thunderbird email app, add your account there, and let Allod read its \
+            "The provider for ana@hotmail.fr doesn’t accept passwords from apps, only its own sign-in (OAuth), which \
+             Allod doesn’t support. Install the Thunderbird email app, add your account there, and let Allod read its \
              folder.",
-            "allod collect add FOLDER, with the ImapMail folder in Thunderbird's profile folder",
+            "allod collect add FOLDER, with the ImapMail folder in Thunderbird’s profile folder",
         ),
         row(
             "mail remove ana@post.example",
             Fresh("POST", "/v1/mail/remove", NodeRefusal::NoMailbox { mailbox: "ana@post.example".into() }.into()),
             4,
             "not_found",
-            "Allod isn't reading the mailbox ana@post.example.",
+            "Allod isn’t reading the mailbox ana@post.example.",
             "allod mail list",
         ),
         row(

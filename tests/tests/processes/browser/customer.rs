@@ -215,7 +215,7 @@ impl Story {
 
         browser.go("/shop/domain");
         for (site, english, french) in
-            [("no site", "isn't a website name", "no site"), ("cave.localhost", "didn’t respond", "répondu")]
+            [("no site", "isn’t a website name", "no site"), ("cave.localhost", "didn’t respond", "répondu")]
         {
             browser.fill("#site", site);
             browser.follow("main .actions button");

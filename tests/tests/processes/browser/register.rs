@@ -22,7 +22,7 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     browser.go("/companies/find");
     browser.look("find");
     browser.drop_file(put(&world, "inbox", &inbox()).as_ref());
-    browser.awaits("h1", "2 companies know you");
+    browser.awaits("h1", "2 companies have your data");
     browser.look("found");
     for (link, name) in [
         (".name a", "company-found"),

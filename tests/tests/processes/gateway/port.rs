@@ -122,7 +122,7 @@ fn beyond_this_machine_the_gateway_speaks_only_tls() {
     let table = "[gateway]\naddress = '0.0.0.0:0'\ntls_cert = 'gateway.crt'\ntls_key = 'gateway.key'\n";
     fs::write(&settings, fs::read_to_string(&settings).unwrap() + table).unwrap();
     let swapped = format!("run --tls-cert {0} --tls-key {0}", certificate.display());
-    assert!(shop.refused(&swapped).message.contains("doesn't contain a private key"));
+    assert!(shop.refused(&swapped).message.contains("doesn’t contain a private key"));
 
     let url = text(&shop.start()["gateway"]).replace("0.0.0.0", "127.0.0.1") + "/v1/feed";
     let header = format!("authorization: Bearer {}", text(&shop.does("keys add site --scope feed")["secret"]));

@@ -19,7 +19,7 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     until("the value", 60, || shop.lent(&crm, &person) == json!({ "city": "Perpignan" }));
     until("the report", 60, || !ana.items("used").is_empty());
     let (hers, its) = (Tab::of(&ana), Tab::of(&shop.node));
-    let printed = ["used", "log"].map(|line| (ana.types(line).good().said(), "reads there aren't counted"));
+    let printed = ["used", "log"].map(|line| (ana.types(line).good().said(), "reads there aren’t counted"));
     let shown = ["/companies/shop", "/happened"].map(|path| (hers.get(path), "where use isn’t counted"));
     for (said, uncounted) in printed.into_iter().chain(shown) {
         assert!(said.contains(KEPT) && said.contains(uncounted), "{said}");

@@ -224,7 +224,7 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     has(&form, &both);
     assert!(!form.contains(" \" checked"), "no guess is ticked: {form}");
     let sent = "who=Ondelle&right=rectify&path=address&law=fr";
-    has(&page.submit("/requests", "/requests", sent).body, &["only addresses it to a recipient you've confirmed"]);
+    has(&page.submit("/requests", "/requests", sent).body, &["only addresses it to a recipient you’ve confirmed"]);
     assert_eq!(ana.items("rights").len(), 2);
     assert_eq!(page.submit("/requests", "/requests", &format!("{sent}&guess=contact@ondelle.example+")).status, 303);
     assert!(!page.get("/move").body.contains("No letter yet"));
