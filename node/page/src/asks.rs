@@ -12,7 +12,7 @@ use crate::{
     domain::identity,
     framework::{
         Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Select, Tab, TextArea,
-        back_to_company, bdi, company_path, marked, mention_own, news, own_details, parts::*, tally, time,
+        back_to_company, bdi, company_path, marked, mention_own, mentioned, news, own_details, parts::*, tally, time,
     },
     terms,
 };
@@ -97,7 +97,7 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
     context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
         (back("/", "page-ask-later"))
         div.top.request {
-            h1 { (asks_title(ask)) }
+            h1 { (msg!("page-company-asks", peer = mentioned(peer), count = self::things(ask, &[]).len())) }
             p.lead {
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 @let reason = ask.reason.as_text();

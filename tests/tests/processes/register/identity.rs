@@ -80,12 +80,14 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
     ana.does("companies add Ondelle --email dpo@ondelle.example");
     moves(&world, &ana, "company/ondelle");
+    ana.does("intent add Broadband --category phone");
+    ana.does("offer add i- --from Ondelle --price '200.00 EUR'");
     let (mut page, real) = (page_of(&ana), "/companies/company%2Fondelle");
     for path in ["/contracts", "/payments", "/insights", "/requests"] {
         let screen = page.get(path).body;
         assert!(screen.contains(real) && !screen.contains("/companies/Ondelle"), "{path}: {screen}");
     }
-    let own = ["€23.99 a month", "€95.96", "Your letters and requests"];
+    let own = ["€23.99 a month", "€95.96", "You have one offer from it", "Your letters and requests"];
     has(&page.get(real).body, &own);
     let namesake = page.get("/companies/Ondelle").body;
     assert!(own.iter().all(|text| !namesake.contains(text)), "{namesake}");

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use crate::framework::{PageContext, PageError, parts::*};
 
-/// How many open quote requests are searched for offers, since each has its prices worked out.
+/// How many quote requests are searched for offers, since each has its prices worked out.
 const COMPARED_MAX: usize = 10;
 
 /// Whether it came from one of the company's peers, or the user typed it in. A seller's own words prove nothing.
@@ -19,21 +19,24 @@ fn is_from(offer: &ComparedJson, one: &CompanyJson) -> bool {
 /// Renders a line for each quote request in which the company has a part. It contacts no market.
 pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
     let (mut lines, mut compared) = (Vec::new(), 0);
-    for wish in context.items_if_any(ListWishes::new()).await? {
+    let is_its = |peer: &String| one.peers.contains(peer);
+    let mut wishes = context.items_if_any(ListWishes::new()).await?;
+    wishes.sort_by_key(|wish| !wish.is_open());
+    for wish in wishes {
         let mut offers = Vec::new();
-        if wish.is_open() && compared < COMPARED_MAX {
+        if (wish.is_open() || wish.chosen().is_some()) && compared < COMPARED_MAX {
             compared += 1;
             let found = context.call_if_any(CompareOffers::new(&wish.intent).offline(true)).await?;
             offers = found.map(|found| found.items).unwrap_or_default();
-            offers.retain(|offer| !offer.current && is_from(offer, one));
+            offers.retain(|offer| !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one));
         }
-        let said = match wish.chosen().filter(|choice| choice.peer.iter().any(|peer| one.peers.contains(peer))) {
+        let said = match wish.chosen().filter(|choice| !offers.is_empty() || choice.peer.iter().any(is_its)) {
             Some(choice) => msg!("company-page-chosen", name = quoted(&choice.name)),
             None if !offers.is_empty() => {
                 let names = some_of(offers.iter().map(|offer| quoted(&offer.name)));
                 msg!("company-page-offered", count = offers.len(), names)
             }
-            None if wish.sent_to.iter().any(|peer| one.peers.contains(peer)) => "company-page-asked".into(),
+            None if wish.sent_to.iter().any(is_its) => "company-page-asked".into(),
             None => continue,
         };
         lines.push(html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } });

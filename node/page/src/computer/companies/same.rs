@@ -105,7 +105,10 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
         (headline("page-same-ask"))
         ul.ledger {
             @for company in [one, &other] {
-                li { h2.name { (name_link(screen_of(company), &company.who.company)) } (portrait(context, company).await?) }
+                li {
+                    h2.name { (name_link(screen_of(company), &company.who.company)) }
+                    (portrait(context, company).await?)
+                }
             }
         }
         section.part {
