@@ -232,6 +232,10 @@ page-records-contact = { $count ->
         [one] 1 person
        *[other] { $count } people
     }
+page-records-consumption = { $count ->
+    [one] 1 reading
+   *[other] { $count } readings
+}
 page-have-some = { $count ->
         [0] not lent
         [one] 1 company has some of it
@@ -250,7 +254,7 @@ page-found-title = { $count ->
     }
 page-found-many = The first { $count } results for “{ $words }”
 page-found-not = Can’t find it? Try fewer letters, or <a href="/data">add it</a>.
-page-record-marked = Companies have the <mark>marked</mark> details. You aren’t lending anything else.
+page-record-marked = Companies have the <mark>marked</mark> details.
 page-change = Change
 page-change-it = Change it
 page-change-goes = { $count ->
@@ -797,7 +801,7 @@ page-field-city = City
 page-field-country = Country
 page-field-phone = Phone
 page-field-email = Email
-page-field-birthday = Date of birth
+page-label-contact-birthday = Date of birth
 page-restore-title = Restore your data
 page-restore-lead = You’ll need your backup and your 24 words.
 page-restore-file = Backup file

@@ -231,6 +231,10 @@ page-records-contact = { $count ->
         [one] 1 personne
        *[other] { $count } personnes
     }
+page-records-consumption = { $count ->
+    [one] 1 relevé
+   *[other] { $count } relevés
+}
 page-have-some = { $count ->
         [0] aucun prêt
         [one] 1 entreprise en a une partie
@@ -249,7 +253,7 @@ page-found-title = { $count ->
     }
 page-found-many = Les { $count } premiers résultats pour « { $words } »
 page-found-not = Vous ne trouvez pas ? Essayez avec moins de lettres, ou <a href="/data">ajoutez-le</a>.
-page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>. Vous ne prêtez rien d’autre.
+page-record-marked = Les entreprises ont ce qui est <mark>surligné</mark>.
 page-change = Changer
 page-change-it = Changer
 page-change-goes = { $count ->
@@ -295,7 +299,7 @@ page-add-preference = Une préférence, comme une pointure
 page-add-document = Autre chose
 page-write-down = Valeur
 page-remove = Supprimer
-page-remove-record = Supprimer tout cela
+page-remove-record = Supprimer cette fiche
 page-remove-title = Supprimer « { $thing } » ?
 page-remove-gone = C’est définitif, anciennes versions comprises. Les sauvegardes déjà faites ne changent pas.
 page-remove-told = { $count ->
@@ -793,7 +797,7 @@ page-field-city = Ville
 page-field-country = Pays
 page-field-phone = Téléphone
 page-field-email = E-mail
-page-field-birthday = Date de naissance
+page-label-contact-birthday = Date de naissance
 page-restore-title = Restaurer vos données
 page-restore-lead = Il vous faut votre sauvegarde et vos 24 mots.
 page-restore-file = Fichier de sauvegarde

@@ -86,6 +86,11 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(worded) = locale.find(&format!("page-label-{kind}-{field}")) {
         return worded;
     }
+    // A copy keeps the names of its original, which is mostly a payment or the person's own details.
+    if kind == LENT_COPY {
+        let is_of_payment = type_at(&format!("transaction/*/{field}")).is_some();
+        return field_label(locale, if is_of_payment { "transaction" } else { "contact" }, field);
+    }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
         _ => (field, ""),

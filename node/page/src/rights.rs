@@ -132,7 +132,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (back("/requests", "page-requests"))
         div.top {
             h1 { (standing(&locale(), &request)) }
-            p.lead { (addressee(&request)) " · " (request.right.message("right")) }
+            p.lead { (addressee(&request)) " · " (say(request.right.message("right"))) }
             @if !request.paths.is_empty() {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }

@@ -37,5 +37,6 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     until("the request is there", 20, || !shop.items("rights --in").is_empty());
     shop.does(&format!("rights answer {id} done --yes"));
     until("she reads the label", 20, || page.get(&format!("/requests/{id}")).body.contains("Vin préféré"));
+    assert!(read(&mut page, &format!("/requests/{id}")).contains("Tell me what data you hold about me"));
     assert!(alice.items("search Impayés").is_empty(), "she gets only the labels of her own values");
 }

@@ -136,8 +136,10 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
         average: None,
         written: &written,
     };
+    let has_pairs = chart.columns.iter().any(|column| column.values.iter().all(Option::is_some));
+    let chart = if has_pairs { chart.draw() } else { readings::chart(series, SumPeriod::Month) };
     html! {
-        section.part { (subheading("insights-health-by-month")) (chart.draw()) }
+        section.part { (subheading("insights-health-by-month")) (chart) }
         section.part {
             (subheading("insights-sources"))
             (ledger(&meter.sources, |one| html! {

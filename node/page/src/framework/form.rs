@@ -38,7 +38,7 @@ impl<'f> Field<'f> {
 
     /// An empty field for the user's birthday. It is typed, since a calendar would begin decades away.
     pub fn birthday(name: &'f str) -> Self {
-        Self { complete: "bday", ..Self::text(name, hinted("page-field-birthday", "page-date-example"), "") }
+        Self { complete: "bday", ..Self::text(name, hinted("page-label-contact-birthday", "page-date-example"), "") }
     }
 
     /// An empty field for the user's country.

@@ -200,7 +200,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                                 a.end href=(correct_path(peer, record)) { (say("page-answer-wrong")) }
                             }
                         }
-                        @for one in shown {
+                        @for one in shown.sorted_by_key(|one| things::place(&one.path)) {
                             p {
                                 (bdi(&field_label(&locale(), original, parts(&one.path).2))) " "
                                 mark.yours { (bdi(&written(one))) }

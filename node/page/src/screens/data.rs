@@ -156,7 +156,8 @@ fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, St
         Some(title) => (title, things::shortened(&value("source"))),
         None => {
             let (name, more) = (name_of(record, value), beside(&locale(), fields));
-            let more = more.split(", ").filter(|part| *part != name).join(", ");
+            let (date, is_dated) = (value("date"), ["from", "date"].into_iter().any(|field| value(field) == name));
+            let more = more.split(", ").filter(|part| !is_dated || *part != date).join(", ");
             (name, more)
         }
     }
@@ -200,16 +201,18 @@ async fn record(context: PageContext, path: String) -> PageResult {
     } else {
         (format!("/data/{kind}"), kind_label(&locale(), kind))
     };
-    let (mut shown, mut technical) = (Vec::new(), Vec::new());
+    let (mut shown, mut technical, mut is_marked) = (Vec::new(), Vec::new(), false);
     for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
         let holders = holders_among(&others, &as_changed(field, versions));
-        let is_folded = is_technical(&field.path) && lent.holders(&field.path).is_empty();
+        let is_lent = !lent.holders(&field.path).is_empty();
+        is_marked |= is_lent || holders.sure > 0;
+        let is_folded = is_technical(&field.path) && !is_lent;
         let rows = if is_folded { &mut technical } else { &mut shown };
         rows.push(one_field(&context, [&lent, &following], holders, place, field, versions));
     }
     context.screen(Tab::Data, &title).show(html! {
         (back(up, up_name.render()))
-        div.top { h1 { (bdi(&title)) } (paragraph("page-record-marked")) }
+        div.top { h1 { (bdi(&title)) } @if is_marked || context.is_company() { (paragraph("page-record-marked")) } }
         (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
         dl.record { @for row in &shown { (row) } }
         @if !technical.is_empty() {
