@@ -1,7 +1,7 @@
 //! Tests of a move that waits for its day, and of its checklist.
 
 use allod_tests::{
-    process::{Engine, Node, World, http::Http, pair},
+    process::{Engine, Node, World, eventually, http::Http, pair},
     real::clock::Clock,
 };
 use jiff::{Timestamp, ToSpan, tz::TimeZone};
@@ -50,6 +50,10 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     ana.does("set 'contact/me/address_extra=Flat 4'");
     ana.does("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
     ana.does(&format!("grant baker {STREET} --purpose delivery --mode once --yes"));
+    // Under a wildcard, the shop knows the record by a pseudonym.
+    let is_pseudonym = |record: &Value| record["id"] != "contact/me";
+    let record = eventually("the loan", 60, || shop.items("list --from ana").into_iter().find(is_pseudonym));
+    let street = format!("{}/street", record["id"].as_str().unwrap());
     plan(&ana, 2);
     plan(&ana, 5);
     assert_eq!([state(&ana, "shop"), state(&ana, "baker")], ["follows", "fixed"]);
@@ -58,12 +62,12 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     ana.crash();
     has(&page_of(&ana).get("/").body, &["You’re moving on"]);
     assert!(!ana.does("export").to_string().contains("Glycines"), "no record holds it");
-    shop.awaits(STREET, "ana", OLD);
+    shop.awaits(&street, "ana", OLD);
 
     ana.kill();
     clock.set("+6d");
     ana.start();
-    shop.awaits(STREET, "ana", NEW);
+    shop.awaits(&street, "ana", NEW);
     assert_eq!(shop.reads("contact/me/city", "ana").unwrap(), "Lyon");
     assert_eq!(shop.reads("contact/me/address_extra", "ana").unwrap(), "");
     assert_eq!(ana.get("contact/me/country"), "France");

@@ -178,7 +178,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         wording::title(view, lang)
     };
     context.screen(Tab::Companies, &title).response(html! {
-        (back("/requests", "page-requests"))
+        (way_back(view))
         div.top {
             h1 { (title) }
             @let company = name_link(crate::rights::company_of(view), &proceeding.who);
@@ -401,4 +401,9 @@ fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
 /// A label with its hint.
 fn hinted_label(id: &'static str) -> Markup {
     hinted(id, say(format!("{id}-hint")))
+}
+
+/// The link back from a request. A letter about a move belongs to its checklist.
+fn way_back(view: &LetterJson) -> Markup {
+    if view.proceeding.moving.is_some() { back("/move", "moving-title") } else { back("/requests", "page-requests") }
 }

@@ -108,7 +108,7 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
 async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
     let (stage, followers) = (view.stage, followers(context, &view).await?);
-    let (current, is_lent) = (address_line(&view.current), !view.in_state(&[State::Follows]).is_empty());
+    let current = address_line(&view.current);
     context.screen(Tab::Today, "moving-title").show(html! {
         div.top {
             h1 { (moving::title(&view, lang())) }
@@ -117,9 +117,7 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
         @if !current.is_empty() || stage.is_pending() {
             dl.record {
                 @if !current.is_empty() {
-                    (detail("moving-current", html! {
-                        @if is_lent { mark.yours { (current) } } @else { span.yours { (current) } }
-                    }))
+                    (detail("moving-current", html! { span.yours { (current) } }))
                 }
                 @if stage.is_pending() {
                     (detail("moving-new", html! { span.yours { (address_line(&view.pending)) } }))

@@ -61,6 +61,7 @@ async fn today(context: PageContext) -> PageResult {
         count = pressing,
         news = agenda.open.len()
     );
+    let is_moving = agenda.open.iter().any(|item| item.link == "/move");
     let holdings = lent.by_company();
     let first = html! {
         (doubts)
@@ -97,7 +98,7 @@ async fn today(context: PageContext) -> PageResult {
                     @if holdings.len() > HOLDERS_SHOWN {
                         (link_line("/companies", msg!("page-all-companies", count = holdings.len())))
                     }
-                    @if has_address && !holdings.is_empty() { p.small.soft { (say("page-moving")) } }
+                    @if has_address && !is_moving && !holdings.is_empty() { p.small.soft { (say("page-moving")) } }
                 }
             }
         }

@@ -96,6 +96,9 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
 fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Current) -> Reply<Plan> {
     let (now, former) = (api.now(), current.lines.clone());
     let is_pending = before.is_some_and(|plan| plan.progress == Progress::Pending);
+    if !is_pending && request.address.is_empty() && request.on.is_empty() {
+        return Err(LetterRefusal::NoMove {}.into());
+    }
     let new = match before.filter(|plan| plan.progress != Progress::Cancelled) {
         Some(plan) if request.address.is_empty() => if is_pending { &plan.new } else { &former }.clone(),
         _ => checked(&request.address, &former)?,

@@ -209,7 +209,9 @@ fn moved(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJ
         form.part method="post" action=(context.to(PATH)) data-still {
             h1 { (title) }
             (hidden(chosen, &["who", "draft", "right"]))
-            (Field::date("on", "letter-move-day", chosen.one("on")))
+            // The checklist gives the day. Another one here would not postpone the move.
+            @if chosen.has("path") { (hidden(chosen, &["path", "on"])) }
+            @else { (Field::date("on", "letter-move-day", chosen.one("on"))) }
             (Field::text("number", hinted_label("letter-number"), number))
             (recipient(context, chosen, company, card, false))
             (submit("letter-show"))

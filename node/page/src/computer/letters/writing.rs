@@ -10,7 +10,7 @@ use axum::response::Response;
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use super::{below, hinted_label, letter_path, load, mail, step_of};
+use super::{below, hinted_label, letter_path, load, mail, step_of, way_back};
 use crate::{
     framework::{Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, nothing_there, parts::*},
     rights::new::hidden,
@@ -125,7 +125,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, c
     let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
     let missing = letter_format::missing(&letter);
     context.question(Tab::Companies, &title).response(html! {
-        @if view.standing.state == RequestState::Draft { (back("/requests", "page-requests")) }
+        @if view.standing.state == RequestState::Draft { (way_back(view)) }
         @else { (back(path(&proceeding.request), "letter-back")) }
         div.top.unprinted data-still {
             h1 { (title) }
