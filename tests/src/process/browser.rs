@@ -1,6 +1,7 @@
 //! Chromium, driven by WebDriver with the mouse or with the keyboard alone.
 //!
-//! With `ALLOD_SCREENSHOTS=DIR` a picture of each screen that is looked at is written there.
+//! With `ALLOD_SCREENSHOTS=DIR` a picture of each screen that is looked at is written there. With
+//! `ALLOD_PICTURES=DIR`, where `DIR` is the project's `docs`, those that the guide and the README show are renewed.
 
 use std::{
     cell::{Cell, RefCell},
@@ -18,6 +19,12 @@ use super::{Running, find_tool, has_tool, http::Http, pause};
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
 const PATIENCE: Duration = Duration::from_secs(40);
+/// The width of the guide's pictures. It is just enough for the menu to stand at the side.
+const PICTURE_WIDTH: u64 = 1040;
+/// A longer screen is cut here.
+const PICTURE_HEIGHT_MAX: u64 = 1300;
+/// The screen that the README shows.
+const README_SCREEN: &str = "household-today";
 
 /// How a person uses the page.
 #[derive(Clone, Copy, Debug)]
@@ -72,6 +79,11 @@ fn axe() -> Option<&'static str> {
     SOURCE.get_or_init(|| read().or_else(missing)).as_deref()
 }
 
+/// The folder of the documents, if their pictures are to be renewed.
+fn pictured_documents() -> Option<PathBuf> {
+    std::env::var_os("ALLOD_PICTURES").map(PathBuf::from)
+}
+
 impl Browser {
     /// Starts a browser. Returns `None`, with a message, if Chromium is missing.
     #[must_use]
@@ -79,6 +91,8 @@ impl Browser {
         if !has_tool("chromium") || !has_tool("chromedriver") {
             return None;
         }
+        let habits =
+            if pictured_documents().is_some() { Habits { french: habits.french, ..Habits::of(0) } } else { habits };
         let mut driver =
             Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
         let port: String = driver.line_with("successfully").chars().filter(char::is_ascii_digit).collect();
@@ -130,7 +144,10 @@ impl Browser {
 
     /// Sets the window's height, and the width that the habits call for.
     pub fn resize(&self, height: u64) {
-        let width = if self.habits.narrow { 390 } else { 1280 };
+        self.set_window(if self.habits.narrow { 390 } else { 1280 }, height);
+    }
+
+    fn set_window(&self, width: u64, height: u64) {
         self.devtools(
             "Emulation.setDeviceMetricsOverride",
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false }),
@@ -285,9 +302,33 @@ impl Browser {
 
     /// Writes what the window shows to a JPEG file.
     pub fn photograph(&self, file: &Path) {
-        let picture = self.devtools("Page.captureScreenshot", json!({ "format": "jpeg" }));
+        self.capture(file, json!({ "format": "jpeg" }));
+    }
+
+    fn capture(&self, file: &Path, encoding: Value) {
+        let picture = self.devtools("Page.captureScreenshot", encoding);
         let bytes = data_encoding::BASE64.decode(picture["data"].as_str().expect("a picture").as_bytes());
         fs::write(file, bytes.expect("base64")).expect("there is room");
+    }
+
+    /// Takes the picture of this name, if a page of the guide in the browser's language shows it.
+    fn illustrate(&self, documents: &Path, name: &str) {
+        let guide = documents.join(if self.habits.french { "guide/fr" } else { "guide/en" });
+        let (mut pages, picture) =
+            (fs::read_dir(&guide).expect("it has a guide").flatten(), format!("pictures/{name}.webp"));
+        if !pages.any(|page| fs::read_to_string(page.path()).is_ok_and(|text| text.contains(&picture))) {
+            return;
+        }
+        self.set_window(PICTURE_WIDTH, 600);
+        let height =
+            self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight");
+        self.set_window(PICTURE_WIDTH, height.as_u64().expect("a height").min(PICTURE_HEIGHT_MAX));
+        self.capture(&guide.join(picture), json!({ "format": "webp", "quality": 50 }));
+        if name == README_SCREEN && !self.habits.french {
+            self.set_window(PICTURE_WIDTH, 800);
+            self.capture(&documents.join("page.png"), json!({ "format": "png" }));
+        }
+        self.resize(800);
     }
 
     /// Checks the screen that is open. What is found fails the test at its end, so that one run shows all of it.
@@ -303,7 +344,9 @@ impl Browser {
                 bytes > 100000 && bytes + ' bytes',
               ].filter(Boolean).join()",
         );
-        if found == ""
+        if let Some(documents) = pictured_documents() {
+            self.illustrate(&documents, name);
+        } else if found == ""
             && self.audits
             && let Some(axe) = axe()
         {

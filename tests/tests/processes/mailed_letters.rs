@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 
 use crate::letters::{RENT, has, tenant};
 
-const ANA: &str = "ana@mail.example";
+pub const ANA: &str = "ana@mail.example";
 const AGENCY: &str = "privacy@perrin.example";
 
 /// Writes a letter, and returns its reference.
@@ -30,7 +30,7 @@ fn draft(world: &World, ana: &Node, who: &str) -> String {
 }
 
 /// A mail with the provider's verdict about its sender. `rest` has further headers and the body.
-fn mail(from: &str, dmarc: &str, subject: &str, rest: &str) -> Vec<u8> {
+pub fn mail(from: &str, dmarc: &str, subject: &str, rest: &str) -> Vec<u8> {
     let domain = from.split_once('@').unwrap().1;
     let results = format!("Authentication-Results: mx.mail.example; dmarc={dmarc} header.from={domain}");
     format!("{results}\nFrom: {from}\nTo: {ANA}\nSubject: {subject}\n{rest}\n").into_bytes()

@@ -8,7 +8,7 @@ use super::answering::asks;
 /// A person who connects without getting a name or an account from the shop, and lends her address for deliveries.
 pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2]) -> Node {
     let (person, mut waiting) = (world.person(name), shop.begins("invite --yes --json"));
-    person.does(&format!("accept {} --yes", waiting.next_json()["invitation"].as_str().unwrap()));
+    person.does(&format!("accept {} --name shop --yes", waiting.next_json()["invitation"].as_str().unwrap()));
     assert_eq!(waiting.end().0, 0);
     person.does(&format!("set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"));
     let before = lenders(shop, city);

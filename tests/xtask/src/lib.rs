@@ -5,6 +5,7 @@ mod long;
 mod models;
 pub mod package;
 mod patch;
+mod pictures;
 mod planted;
 mod shell;
 mod systems;
@@ -25,6 +26,7 @@ Usage: cargo xtask TASK
   systems           Checks node/platform for Windows and macOS, and the portable crates for WebAssembly.
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
+  pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
   package           Makes a .deb, a .tar.gz and their checksums in target/package.
   release           Makes those, the same for arm64, and the installer for Windows. It installs their tools.
 
@@ -48,6 +50,7 @@ pub fn run(words: &[&str]) -> Done {
         ["systems"] => systems::check(),
         ["planted", words @ ..] => planted::run(words),
         ["long", parts @ ..] => long::run(parts),
+        ["pictures"] => pictures::renew(),
         ["package"] => package::make(&shell::build_shipped()?, &package::folder(), package::SMALLEST),
         ["release"] => systems::release(),
         _ => Err(format!("There is no task \"{}\".\ntry: cargo xtask --help", words.join(" ")).into()),

@@ -1,12 +1,17 @@
 //! Browser tests of a request by letter, and of moving house.
 
 use allod_tests::process::{
-    Engine, World,
+    Engine, Node, World,
     browser::{Browser, Habits},
+    mail::MailServer,
 };
 
+use super::RUNS;
 use crate::{
+    bills::{day, invoice},
+    insights::{bring_statement, enter},
     letters::{RENT, tenant},
+    mailed_letters::{ANA, mail},
     notices::household,
 };
 
@@ -54,32 +59,82 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
 }
 
 #[test]
-fn a_contract_is_cancelled_and_a_move_is_prepared_in_a_browser() {
+fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_english() {
+    household_story(RUNS[0]);
+}
+
+#[test]
+fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
+    household_story(RUNS[1]);
+}
+
+/// The household with a backup, an insurance that renews soon, and a bill that is due this week.
+fn busy_household(world: &World) -> Node {
+    let (ana, bill) = (household(world), world.place().join("edf.pdf"));
+    let yearly = [-717, -352].map(|days| format!("{};PRLV SEPA MACIF;-561,80;EUR\n", day(days)));
+    bring_statement(world, &ana, &yearly.concat());
+    std::fs::write(&bill, invoice("EDF", "33118402771", "211.88", [day(-8), day(6)], "").factur_x()).unwrap();
+    ana.does(&format!("import {}", bill.display()));
+    ana.does(&format!("backup {}/ana.backup", world.place().display()));
+    ana
+}
+
+fn household_story(habits: u8) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
-    browser.audits = true;
-    let ana = household(&world);
-    let link = ana.does("open")["url"].as_str().unwrap().to_owned();
-    let go = |path: &str| browser.go(&format!("http://{}{path}", link.split('/').nth(2).unwrap()));
+    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    (browser.audits, browser.habits.keyboard) = (!browser.habits.french, false);
+    let ana = busy_household(&world);
+    let says = |english, french| if browser.habits.french { french } else { english };
+    let see = |path: &str, text: &str, name: &str| {
+        browser.go(path);
+        browser.awaits("main", text);
+        browser.look(name);
+    };
     let step = |selector: &str, title: &str, name: &str| {
         browser.follow(selector);
         browser.awaits("h1", title);
         browser.look(name);
     };
-    browser.go(&link);
-    go("/companies/SFR");
-    step("a[href*=cancel]", "What kind of contract", "cancel-kind");
-    step("main button", "Cancel your contract", "cancel-rule");
+    enter(&ana).submit("/settings", "/settings/language", says("lang=en", "lang=fr"));
+    see(ana.does("open")["url"].as_str().unwrap(), "561", "household-today");
+    see("/import", "edf.pdf", "household-import");
+    see("/contracts", "561", "household-contracts");
+    see("/companies/EDF", "211", "household-company");
+
+    browser.go("/companies/SFR");
+    step("a[href*=cancel]", says("What kind of contract", "Quel type de contrat"), "cancel-kind");
+    step("main button", says("Cancel your contract", "Résilier votre contrat"), "cancel-rule");
     browser.fill("#number", "77-1");
     browser.fill("#email", "clients@sfr.example");
-    step("form.part button", "Your letter to SFR", "cancel-letter");
-    step("form.stack button", "ready for you to send", "cancel-send");
-    step("[value=sent]", "You asked SFR", "cancel-sent");
-    go("/contracts");
-    browser.awaits("main", "You gave notice");
-    browser.look("cancel-renews");
-    ana.does("rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on 2099-02-01 --yes");
-    go("/move");
-    browser.awaits("#todo h2", "Your bank");
+    step("form.part button", says("Your letter to SFR", "Votre lettre à SFR"), "cancel-letter");
+    step("form.stack button", says("ready for you to send", "est prête"), "cancel-send");
+    step("[value=sent]", says("You asked SFR", "Vous avez demandé à SFR"), "cancel-sent");
+    let id = ana.items("rights")[0]["request"].as_str().unwrap()[..10].to_owned();
+    see("/contracts", says("You gave notice", "Votre résiliation date"), "cancel-renews");
+
+    ana.does(&format!(
+        "rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
+        day(33)
+    ));
+    browser.go("/move");
+    browser.awaits("#todo h2", says("Your bank", "Votre banque"));
     browser.look("move-contracts");
+
+    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let subject = format!("{} {id}", says("Your request", "Votre demande"));
+    let question = says("\nPlease send us proof of your identity.", "\nMerci de nous envoyer votre passeport.");
+    server.put(ANA, "INBOX", &mail("clients@sfr.example", "pass", &subject, question));
+    server.connect(&ana, ANA);
+    see(&format!("/requests/{id}"), question.trim(), "request-replied");
+    step("#replies a.button", says("Write your reply", "Écrivez votre réponse"), "reply-write");
+    let passport = world.place().join(says("passport.pdf", "passeport.pdf"));
+    std::fs::write(&passport, "%PDF").unwrap();
+    browser.fill(
+        "#text",
+        says("Hello,\nA copy of my passport is attached.", "Bonjour,\nVoici la copie de mon passeport."),
+    );
+    browser.choose(&passport);
+    step("[value=preview]", says("Check your reply", "Relisez votre réponse"), "reply-check");
+    step("form[action*=send] button", "SFR", "reply-sent");
+    browser.awaits("#said .best", "clients@sfr.example");
 }

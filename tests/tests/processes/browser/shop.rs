@@ -34,7 +34,7 @@ fn story(habits: u8) {
     browser.look("first-who");
     browser.follow("[value=company]");
     browser.awaits("h1", says("company", "entreprise"));
-    browser.fill("#name", "shop");
+    browser.fill("#name", "Cave Saint-Louis");
     browser.follow(BUTTON);
     browser.fill("#p1", PASSPHRASE);
     browser.fill("#p2", PASSPHRASE);
@@ -51,12 +51,20 @@ fn story(habits: u8) {
     let shop = &desktop.node;
     assert_eq!(shop.does("status")["kind"], "vendor");
     assert!(std::fs::read_to_string(shop.home.join("config.toml")).unwrap().contains("/ip4/0.0.0.0/"));
+    browser.follow("main a[href='/code']");
+    browser.click("#address_needed");
+    browser.click("option[value=DeliveryOfGoods]");
+    browser.follow(BUTTON);
+    browser.follow("main a.button[href^='/code/q-']");
+    browser.look("shop-sheet");
+    browser.go("/");
 
     let ana = customer(&world, shop, "Ana Martin", ["12 rue Oberkampf", "Paris"]);
     let ben = customer(&world, shop, "Ben", ["3 quai des Tanneurs", "Lyon"]);
     shop.does("peers account Ben 10042");
     ana.does("set contact/me/city=Lyon");
     browser.awaits(".happened", says("has a new address", "a une nouvelle adresse"));
+    see("/companies/Ana Martin", "shop-customer");
     see("/customers", "shop-customers");
     browser.fill("#q", "lyon");
     browser.run("document.querySelector('#purpose').value = 'DeliveryOfGoods'");

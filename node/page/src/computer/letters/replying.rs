@@ -135,7 +135,9 @@ fn form(context: &PageContext, view: &LetterJson, draft: &ReplyDraft, shown: &Re
             @if !shown.recipients.is_empty() {
                 (choice_group("letter-own-to", html! {
                     @for (place, to) in shown.recipients.iter().enumerate() {
-                        (Choice::radio("to", &format!("to{place}"), to).checked(*to == shown.letter.email).label(bdi(to)))
+                        (Choice::radio("to", &format!("to{place}"), to)
+                            .checked(*to == shown.letter.email)
+                            .label(bdi(to)))
                     }
                 }))
             }
