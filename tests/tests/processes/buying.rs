@@ -108,7 +108,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
         let today = read(&mut page, "/");
         assert_eq!(phrases.map(|phrase| today.contains(phrase)), expected, "{form}: {today}");
     }
-    assert!(page.get(&home).body.contains("right=cancel"));
+    assert!(page.get(&home).body.contains("/requests/new?who=company"));
     page.submit(&home, "/requests/notice", &format!("who={}&kind=energy&by=button", text(&old["company"])));
     let today = read(&mut page, "/");
     assert!(phrases.iter().all(|phrase| !today.contains(phrase)), "{today}");

@@ -2,6 +2,7 @@
 
 use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights, SwitchStage, Text, WishJson,
+    addressee,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
@@ -96,7 +97,9 @@ pub fn how_it_ends(wish: &WishJson, choice: &ChoiceJson, old: &OldContractJson) 
 
 /// Leads to the cancellation letter. It becomes a button only once the new contract is confirmed.
 fn cancel(old: &OldContractJson, is_confirmed: bool) -> Markup {
-    let letter = request_path(&old.company, "cancel").with_some("price", old.price.as_deref());
+    // A peer may have taken the payee's name, so the payee is named by its id.
+    let who = if old.record.is_some() { addressee("", &old.company) } else { old.company.clone() };
+    let letter = request_path(&who, "cancel").with_some("price", old.price.as_deref());
     let text = "wishes-switch-cancel";
     if is_confirmed { second_button_to(letter, text) } else { link_to(letter, text) }
 }
