@@ -22,10 +22,10 @@ company-page-sent = Your letters and requests
 company-page-offers = Offers
 company-page-asked = You asked it for a quote.
 company-page-offered = { $count ->
-        [one] You have one offer from it:
-       *[other] You have { $count } offers from it:
-    } { $names }.
-company-page-chosen = You chose its offer { $name }.
+        [one] You have one offer from it
+       *[other] You have { $count } offers from it
+    }.
+company-page-chosen = You chose its offer.
 company-page-unconfirmed = { $count ->
         [one] One document uses this name, but its sender isn’t confirmed
        *[other] { $count } documents use this name, but their senders aren’t confirmed

@@ -24,8 +24,8 @@ company-page-asked = Vous lui avez demandé un devis.
 company-page-offered = { $count ->
         [one] Vous avez une offre de sa part
        *[other] Vous avez { $count } offres de sa part
-    } : { $names }.
-company-page-chosen = Vous avez choisi son offre { $name }.
+    }.
+company-page-chosen = Vous avez choisi son offre.
 company-page-unconfirmed = { $count ->
         [one] Un document porte ce nom, mais son expéditeur n’est pas confirmé
        *[other] { $count } documents portent ce nom, sans expéditeur confirmé

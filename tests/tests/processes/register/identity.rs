@@ -79,7 +79,7 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
     ana.does("companies add Ondelle --email dpo@ondelle.example");
-    moves(&world, &ana, "company/ondelle");
+    ana.does(&format!("rights request company/ondelle access --to {} --yes", world.place().display()));
     ana.does("intent add Broadband --category phone");
     ana.does("offer add i- --from Ondelle --price '200.00 EUR'");
     let (mut page, real) = (page_of(&ana), "/companies/company%2Fondelle");

@@ -30,14 +30,11 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
             offers = found.map(|found| found.items).unwrap_or_default();
             offers.retain(|offer| !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one));
         }
-        let said = match wish.chosen().filter(|choice| !offers.is_empty() || choice.peer.iter().any(is_its)) {
-            Some(choice) => msg!("company-page-chosen", name = quoted(&choice.name)),
-            None if !offers.is_empty() => {
-                let names = some_of(offers.iter().map(|offer| quoted(&offer.name)));
-                msg!("company-page-offered", count = offers.len(), names)
-            }
-            None if wish.sent_to.iter().any(is_its) => "company-page-asked".into(),
-            None => continue,
+        let said = match wish.chosen() {
+            Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => say("company-page-chosen"),
+            _ if !offers.is_empty() => say(msg!("company-page-offered", count = offers.len())),
+            _ if wish.sent_to.iter().any(is_its) => say("company-page-asked"),
+            _ => continue,
         };
         lines.push(html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } });
     }
