@@ -257,7 +257,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
     desktop.environment.extend(super::insights::clock_at("2031-02-03"));
     restart(&desktop);
     assert_eq!(session.click(), "One update this week | A contract renews on 1 March.");
-    assert!(desktop.opened().contains("%2Finsights%2F"));
+    assert!(desktop.opened().contains("%2Fcompanies%2F"));
     assert!(fs::read_to_string(desktop.node.home.join("page.toml")).unwrap().contains("reminded = \"2031-02-03"));
 }
 

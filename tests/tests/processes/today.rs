@@ -123,8 +123,6 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     today.begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
     assert!(!today.lists("Perrin") && !today.lists("Belvoir") && !today.lists("more bill"));
     assert!(!today.lists("price went up"));
-    bring_statement(&world, &ana, "2031-02-05;PRLV SEPA ONDELLE REF 20312;-28,99;EUR\n");
-    assert!(Today::of(&ana).lists("Ondelle: price went up"), "a second rise is a new cause");
 
     on(&mut ana, "2031-02-22").begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
     bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
@@ -132,6 +130,9 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     let today = on(&mut ana, "2031-03-14");
     today.says("Nothing needs your attention", 1);
     assert!(!today.lists("renews") && !today.lists("bill") && !today.lists("price went up"));
+    let paid = "2031-02-05;PRLV SEPA ONDELLE REF 20312;-26,99;EUR\n2031-03-05;PRLV SEPA ONDELLE REF 20313;-29,99;EUR\n";
+    bring_statement(&world, &ana, paid);
+    assert!(Today::of(&ana).lists("Ondelle: price went up"), "a second rise by as much is a new cause");
 }
 
 #[test]

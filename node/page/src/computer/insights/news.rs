@@ -12,6 +12,7 @@ use allod_messages::{
         figures::{comparison, day, full_name, measure, number, renews_within, rise, rose_within},
         period::{Period, opens, used},
     },
+    letter_format::long_date,
     things::named,
 };
 use allod_protocol::sharing::gift::is_given;
@@ -129,11 +130,12 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
 
 fn renewal(contract: &ContractJson) -> Item {
     let months = contract.months;
-    let on = |id: &str, day| msg!(id, amount = money(&contract.value, &contract.unit), day = date(day), months);
+    let on = |id: &str, day: String| msg!(id, amount = money(&contract.value, &contract.unit), day, months);
     let title = msg!("insights-renews", name = &full_name(&locale(), contract), months);
-    let line = on("insights-renews-why", &contract.from);
+    // Without its year, the last payment would seem to be on the day of the next.
+    let line = on("insights-renews-why", long_date(day(&contract.from), lang()));
     Item::new(Rank::Renews, title, payee_page(&contract.group), line)
-        .end(on("insights-renews-on", &contract.to))
+        .end(on("insights-renews-on", date(&contract.to)))
         .deadline(day(&contract.to))
         .money(&contract.value)
         .cause(&contract.from)
