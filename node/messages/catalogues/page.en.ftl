@@ -665,7 +665,7 @@ page-link-title = A company wants to connect with you
 page-move-link = I’m moving house
 page-move-not-know = Don’t want one of them to know?
 page-move-take-back = Take your address back first
-page-moved-has = has it
+page-moved-has = received
 page-moved-waits = waiting
 page-moved-away = It’s been unreachable { $since }. It will only get your new address if it can be reached again while this computer is on.
 

@@ -661,7 +661,7 @@ page-link-title = Une entreprise veut se relier à vous
 page-move-link = Je déménage
 page-move-not-know = L’une d’elles ne doit pas la connaître ?
 page-move-take-back = Reprenez d’abord votre adresse
-page-moved-has = l’a
+page-moved-has = adresse reçue
 page-moved-waits = en attente
 page-moved-away = Injoignable { $since }. Elle ne recevra votre nouvelle adresse que si elle redevient joignable pendant que cet ordinateur est allumé.
 
