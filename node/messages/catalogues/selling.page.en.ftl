@@ -175,7 +175,7 @@ offers-today-chosen = { $count ->
     [one] A customer
     [1000] At least { $count } customers
    *[other] { $count } customers
- } chose { $offer }
+ } chose “{ $offer }”
 offers-today-customer = View customer
 offers-notice-chosen = A customer chose one of your offers.
 offers-notice-chosen-how = Open Allod to see who it is.

@@ -175,7 +175,7 @@ offers-today-chosen = { $count ->
     [one] Un client a
     [1000] Au moins { $count } clients ont
    *[other] { $count } clients ont
- } choisi { $offer }
+ } choisi « { $offer } »
 offers-today-customer = Voir sa fiche
 offers-notice-chosen = Un client a choisi une de vos offres.
 offers-notice-chosen-how = Ouvrez Allod pour voir de qui il s’agit.

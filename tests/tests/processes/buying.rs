@@ -154,7 +154,7 @@ fn a_choice_lends_only_what_was_shown() {
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
     assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));
     let (mut page, customer) = (enter(&shop), text(&shop.items("peers")[0]["id"]));
-    assert!(read(&mut page, "/").contains("A customer chose Van"));
+    assert!(read(&mut page, "/").contains("A customer chose “Van”"));
     assert!(read(&mut page, &format!("/customers/{customer}")).contains("Chosen offerVan"));
 }
 

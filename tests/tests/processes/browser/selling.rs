@@ -85,7 +85,7 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         ana.does(&format!("offer accept {} --yes", offers[0]["offer"].as_str().unwrap()));
         shop.awaits("contact/me/name", "ana", "Ana");
         browser.go("/");
-        browser.awaits("main", said("chose Our offer", "a choisi Notre offre"));
+        browser.awaits("main", said("chose “Our offer”", "a choisi «\u{a0}Notre offre"));
         browser.look("today-chosen");
         browser.follow(".needs a[href^='/shop/offers/']");
         browser.look("offer-chosen-by");
