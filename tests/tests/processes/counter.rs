@@ -133,6 +133,15 @@ fn keep_trying(node: &Node, code: &str) {
     assert!(today(node).contains("Stop trying"));
 }
 
+/// Today with all its news. A jump of the clock closes the page, so it is opened first.
 fn today(node: &Node) -> String {
-    enter(node).get("/").body
+    let (mut page, mut shown) = (enter(node), String::new());
+    if page.get("/").status != 200 {
+        page.submit("/open", "/open", "");
+    }
+    until("Today is complete", 60, || {
+        shown = page.get("/").body;
+        !shown.is_empty() && !shown.contains("there may be more")
+    });
+    shown
 }
