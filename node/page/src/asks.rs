@@ -122,7 +122,7 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
             }
             (until(ask, sent))
             @if let Some(under) = &detail.under { (terms::going_with(under, peer)) }
-            p.note { (say_about("page-ask-may-remember", peer)) }
+            (remark(say_about("page-ask-may-remember", peer)))
             div.actions {
                 button.counts { (say("page-ask-lend")) }
                 (refusal(&context, &id, peer))

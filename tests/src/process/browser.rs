@@ -142,8 +142,14 @@ impl Browser {
         Some(browser)
     }
 
-    /// Sets the window's height, and the width that the habits call for.
-    pub fn resize(&self, height: u64) {
+    /// Gives the window the size of a phone's screen while `work` runs.
+    pub fn on_a_phone(&self, work: impl FnOnce(&Self)) {
+        self.set_window(390, 844);
+        work(self);
+        self.resize(800);
+    }
+
+    fn resize(&self, height: u64) {
         self.set_window(if self.habits.narrow { 390 } else { 1280 }, height);
     }
 

@@ -14,8 +14,7 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
-        (browser.audits, browser.habits.keyboard, browser.habits.narrow) = (true, false, true);
-        browser.resize(800);
+        (browser.audits, browser.habits.keyboard) = (true, false);
         let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
             node.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
@@ -52,7 +51,9 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.look("code-connect");
         assert_eq!(browser.run("return document.querySelector('.words')"), serde_json::Value::Null);
         browser.follow("[value=yes]");
-        lend_on_one_screen(&browser);
+        browser.awaits(".asked mark", "18 quai Perrache");
+        browser.look("code-ask");
+        browser.on_a_phone(lend_on_one_screen);
         assert_eq!(browser.clicks.get(), 2);
         shop.awaits("contact/me/street", "ana", "18 quai Perrache");
         shop.awaits_refusal("contact/me/phone", "ana", "no_grant");
@@ -93,9 +94,6 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
 
 /// Checks that the request fits a phone's screen, with the button below all that she has to see, and lends.
 fn lend_on_one_screen(browser: &Browser) {
-    browser.awaits(".asked mark", "18 quai Perrache");
-    browser.look("code-ask");
-    browser.resize(844);
     let size = browser.run("const page = document.documentElement; return [page.scrollWidth, page.scrollHeight]");
     assert_eq!(size, serde_json::json!([390, 844]));
     let hidden_or_below = browser.run(
