@@ -128,7 +128,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
     Today::of(&ana).begins_with(&["Salle Ourcq renews"]);
     let today = on(&mut ana, "2031-03-14");
-    today.says("Nothing needs your attention", 1);
+    today.says("Ana. You have 3 updates.", 1);
     assert!(!today.lists("renews") && !today.lists("bill") && !today.lists("price went up"));
     let paid = "2031-02-05;PRLV SEPA ONDELLE REF 20312;-26,99;EUR\n2031-03-05;PRLV SEPA ONDELLE REF 20313;-29,99;EUR\n";
     bring_statement(&world, &ana, paid);
