@@ -21,8 +21,9 @@ const ENTER: char = '\u{e007}';
 const PATIENCE: Duration = Duration::from_secs(40);
 /// The width of the guide's pictures. It is just enough for the menu to stand at the side.
 const PICTURE_WIDTH: u64 = 1040;
-/// A longer screen is cut here.
-const PICTURE_HEIGHT_MAX: u64 = 1300;
+/// A screen up to this height is shown whole, so that a form keeps its button. Of a longer one, only the top is shown.
+const PICTURE_HEIGHT_MAX: u64 = 1700;
+const PICTURE_TOP_HEIGHT: u64 = 1260;
 /// The screen that the README shows.
 const README_SCREEN: &str = "household-today";
 
@@ -328,10 +329,11 @@ impl Browser {
         self.set_window(PICTURE_WIDTH, 600);
         let height =
             self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight");
-        self.set_window(PICTURE_WIDTH, height.as_u64().expect("a height").min(PICTURE_HEIGHT_MAX));
+        let whole = height.as_u64().filter(|height| *height <= PICTURE_HEIGHT_MAX);
+        self.set_window(PICTURE_WIDTH, whole.unwrap_or(PICTURE_TOP_HEIGHT));
         self.capture(&guide.join(picture), json!({ "format": "webp", "quality": 50 }));
         if name == README_SCREEN && !self.habits.french {
-            self.set_window(PICTURE_WIDTH, 800);
+            self.set_window(PICTURE_WIDTH, 820);
             self.capture(&documents.join("page.png"), json!({ "format": "png" }));
         }
         self.resize(800);

@@ -241,7 +241,8 @@ impl Visit {
         browser.follow("a.brand");
         self.shop.does(&format!(
             "ask '{ANA}' contact/me/name contact/me/street contact/me/postcode contact/me/city contact/me/phone \
-             --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason 'To bring you your lamp.'"
+             --optional contact/me/email --optional contact/me/birthday --purpose delivery --reason '{}'",
+            self.says("To bring you your lamp.", "Pour vous livrer votre lampe.")
         ));
         browser.awaits(".needs", self.says("5 details", "5 informations"));
         browser.follow(".needs .button");

@@ -100,7 +100,8 @@ impl Visit {
             shop.does("terms accept SD-BASE-DP");
         }
         let price = json!({"currency": "EUR", "monthly": "9", "kwh": "0.15"});
-        let large = json!({"name": "Large homes", "category": "energy", "areas": ["FR"], "price": price, "asks": [NAME],
+        let large = json!({"name": self.says("Large homes", "Grande maison"), "category": "energy",
+            "areas": ["FR"], "price": price, "asks": [NAME],
             "requires": [{"answer": "answer/energy/yearly", "min": 9000}]});
         self.brise.does(&format!("offer publish {}", self.file(&large)));
         if self.browser.habits.french {
@@ -154,7 +155,7 @@ impl Visit {
     fn standing_offers(&self) {
         let browser = &self.browser;
         browser.follow("button[name=peer][value=Brise]");
-        browser.awaits(".offer:last-child", "Large homes");
+        browser.awaits(".offer:last-child", self.says("Large homes", "Grande maison"));
         assert_eq!(self.prices(), [93_840, 54_600]);
         browser.find(".offer:last-child .late");
         assert_eq!(browser.run("return document.querySelector('a[href*=choose]')"), Value::Null);
@@ -184,7 +185,7 @@ impl Visit {
         assert!(!wish.to_string().contains("Ondelle"));
 
         browser.go("/");
-        let night = json!({"name": "Night", "asks": [NAME, "contact/me/phone"], "keeps": "1y",
+        let night = json!({"name": self.says("Night", "Nuit"), "asks": [NAME, "contact/me/phone"], "keeps": "1y",
             "price": {"currency": "EUR", "once": "20", "monthly": "15", "kwh": "0.27", "zone": "UTC",
                 "rates": [{"hours": "meter", "kwh": "0.12"}]},
             "requires": [{"answer": "answer/energy/yearly", "min": 2000}],

@@ -5,6 +5,7 @@ use allod_tests::process::{
     browser::{Browser, Habits},
     mail::MailServer,
 };
+use jiff::ToSpan;
 
 use super::RUNS;
 use crate::{
@@ -12,7 +13,6 @@ use crate::{
     insights::{bring_statement, enter},
     letters::{RENT, tenant},
     mailed_letters::{ANA, mail},
-    notices::household,
 };
 
 #[test]
@@ -68,11 +68,22 @@ fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
     household_story(RUNS[1]);
 }
 
-/// The household with a backup, an insurance that renews soon, and a bill that is due this week.
+/// A tenant with a backup, monthly contracts, an insurance that renews soon, and a bill that is due this week.
 fn busy_household(world: &World) -> Node {
-    let (ana, bill) = (household(world), world.place().join("edf.pdf"));
+    let (ana, bill) = (tenant(world), world.place().join("edf.pdf"));
     let yearly = [-717, -352].map(|days| format!("{};PRLV SEPA MACIF;-561,80;EUR\n", day(days)));
-    bring_statement(world, &ana, &yearly.concat());
+    let mut paid = yearly.concat();
+    for (days, row) in [
+        (-25, "VIR PERMANENT SCI LES TILLEULS LOYER;-700,00"),
+        (-17, "PRLV SEPA EDF;-68,00"),
+        (-9, "PRLV SEPA SFR;-19,99"),
+        (-2, "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE;2100,00"),
+    ] {
+        let months = (0..12_i32).map(|months| day(days).saturating_sub(months.months()));
+        paid.extend(months.map(|date| format!("{date};{row};EUR\n")));
+    }
+    bring_statement(world, &ana, &paid);
+    ana.does("set 'contact/me/name=Ana Martin'");
     std::fs::write(&bill, invoice("EDF", "33118402771", "211.88", [day(-8), day(6)], "").factur_x()).unwrap();
     ana.does(&format!("import {}", bill.display()));
     ana.does(&format!("backup {}/ana.backup", world.place().display()));
@@ -82,7 +93,7 @@ fn busy_household(world: &World) -> Node {
 fn household_story(habits: u8) {
     let world = World::new(Engine::Sled);
     let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
-    (browser.audits, browser.habits.keyboard) = (!browser.habits.french, false);
+    (browser.audits, browser.habits.keyboard) = (true, false);
     let ana = busy_household(&world);
     let says = |english, french| if browser.habits.french { french } else { english };
     let see = |path: &str, text: &str, name: &str| {

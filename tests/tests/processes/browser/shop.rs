@@ -54,9 +54,8 @@ fn story(habits: u8) {
     browser.follow("main a[href='/code']");
     browser.click("#address_needed");
     browser.click("option[value=DeliveryOfGoods]");
-    browser.follow(BUTTON);
-    browser.follow("main a.button[href^='/code/q-']");
-    browser.look("shop-sheet");
+    // The guide shows the form, because a code would publish the addresses of the computer that took its picture.
+    browser.look("shop-code");
     browser.go("/");
 
     let ana = customer(&world, shop, "Ana Martin", ["12 rue Oberkampf", "Paris"]);

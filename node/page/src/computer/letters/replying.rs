@@ -101,7 +101,7 @@ async fn screen(mut context: PageContext, id: &str, draft: ReplyDraft, mut is_re
     let form = form(&context, &view, &draft, &shown);
     context.question(Tab::Companies, &title).show(html! {
         (back(path(id), "letter-back"))
-        div.top data-still { h1 { (title) } p.lead { (bdi(peer)) } }
+        div.top data-still { h1 { (title) } p.lead { (name_link(crate::rights::company_of(&view), peer)) } }
         @if is_ready {
             (letter_format::markup(&shown.letter))
             @if !shown.files.is_empty() {
