@@ -172,10 +172,18 @@ json_structs! {
         cancelled?: Option<CancelledJson>,
         /// The wish whose chosen offer replaces it.
         replaced_by?: Option<String>,
+        /// The person said that this switch has ended it, and the payments don't show otherwise.
+        switched?: bool,
     }
 }
 
 impl ContractJson {
+    /// Whether neither a cancellation nor a switch ends it.
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        self.cancelled.is_none() && !self.switched
+    }
+
     /// Converts an amount per billing period into an amount per year.
     #[must_use]
     pub fn yearly(&self, amount: &str) -> Decimal {

@@ -292,7 +292,8 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
             let ended = contract
                 .cancelled
                 .as_ref()
-                .map(|one| warning(locale(), one).unwrap_or_else(|| locale().text("insights-cancelled-short")));
+                .map(|one| warning(locale(), one).unwrap_or_else(|| locale().text("insights-cancelled-short")))
+                .or_else(|| contract.switched.then(|| locale().text("contracts-switched-short")));
             row! {
                 "insights-column-company" => full_name(locale(), contract),
                 "insights-column-price" => price(locale(), contract),

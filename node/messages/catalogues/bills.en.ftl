@@ -106,7 +106,7 @@ documents-warning-never-paid = Allod has no record of a payment to { $sender }, 
 documents-warning-unknown-sender = You’ve paid { $name }, but never confirmed that { $sender } belongs to it.
 documents-warning-account = The bank account is different from the one Allod has for { $name }.
 documents-warning-no-account = Allod can’t read a bank account on this bill, although { $name } gave one on another bill.
-documents-warning-unknown-account = Anyone can put { $name } on a file, and you’ve never paid or confirmed the bank account on this one.
+documents-warning-unknown-account = Anyone can create a bill in the name of { $name }, and you’ve never paid or confirmed the bank account on this one.
 documents-warning-new-account = You’ve never paid or confirmed the bank account on this bill. An email from { $sender } doesn’t prove that the account belongs to { $name }.
 documents-warning-look-alike = The name is similar to that of a company you pay, or one whose bills come from a different address. There’s nothing to show that { $sender } belongs to it.
 documents-short-no-account = bank account missing
@@ -211,6 +211,10 @@ documents-news-more-due = { $count ->
         [one] One more bill is due
        *[other] { $count } more bills are due
     }
+documents-news-old = { $count ->
+        [one] An older bill may still be unpaid
+       *[other] { $count } older bills may still be unpaid
+    }
 documents-news-more-new = { $count ->
         [one] One more bill arrived
        *[other] { $count } more bills arrived
@@ -221,10 +225,10 @@ documents-week-pay = { $amount } for { $count ->
         [one] one bill
        *[other] { $count } bills
     }.
-documents-week-late = That includes { $count ->
-        [one] one
-       *[other] { $count }
-    } that may be overdue.
+documents-week-late = { $count ->
+        [one] One bill
+       *[other] { $count } bills
+    } may be overdue.
 documents-week-debited = { $amount } by direct debit.
 documents-week-check = { $count ->
         [one] One bill needs checking first, so it isn’t counted.

@@ -211,6 +211,10 @@ documents-news-more-due = { $count ->
         [one] Une autre facture est à payer
        *[other] { $count } autres factures sont à payer
     }
+documents-news-old = { $count ->
+        [one] Une ancienne facture est peut-être impayée
+       *[other] { $count } anciennes factures sont peut-être impayées
+    }
 documents-news-more-new = { $count ->
         [one] Une autre facture est arrivée
        *[other] { $count } autres factures sont arrivées

@@ -56,6 +56,7 @@ companies-mail-read = Allod looked at { $count } { $count ->
     [one] email
    *[other] emails
  }. It doesn’t keep their subjects or text.
+companies-mail-no-bills = Attachments weren’t imported. To add your bills, connect your mailbox or import the bills themselves.
 companies-discovered = Your emails and payments show { $count } { $count ->
     [one] company
    *[other] companies
@@ -331,7 +332,7 @@ page-register-shop-lead = You’ve only paid there by card. At a till, that does
 page-register-debit = It takes direct debits from your account.
 page-register-salary = It pays your salary into your account.
 page-register-unproven-by-bank = It may have this. Your payments don’t prove it.
-page-register-former = This is what it was at the time. You’ve changed it since.
+page-register-former = You’ve changed it since.
 page-register-country = The country you live in
 page-register-country-why = The public list only has an address for some countries, and Allod doesn’t know yours.
 page-register-country-link = Set your country

@@ -56,6 +56,7 @@ companies-mail-read = Allod a parcouru { $count } { $count ->
     [one] e-mail
    *[other] e-mails
  } et n’en garde ni l’objet ni le texte.
+companies-mail-no-bills = Les pièces jointes n’ont pas été importées. Pour ajouter vos factures, reliez votre boîte mail ou importez-les directement.
 companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count ->
     [one] entreprise
    *[other] entreprises

@@ -163,7 +163,7 @@ page-asks-title = { $count ->
 page-who-has-what = Who has what
 page-companies-none = You aren’t lending anything.
 page-all-companies = All { $count } companies
-page-moving = Moving? <a href="/move">Change your address once</a>, and every company you keep up to date gets the new one.
+page-moving = Moving? <a href="/move">Change your address once</a>, and get a checklist of who to tell.
 page-address-as-lent = Address when you lent it
 page-begin-title = Welcome{ $named ->
         [0] {""}

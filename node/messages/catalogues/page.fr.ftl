@@ -162,7 +162,7 @@ page-asks-title = { $count ->
 page-who-has-what = Qui a quoi
 page-companies-none = Vous ne prêtez rien.
 page-all-companies = Les { $count } entreprises
-page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : chaque entreprise que vous tenez à jour reçoit la nouvelle.
+page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : Allod vous indique qui prévenir.
 page-address-as-lent = Adresse au moment du prêt
 page-begin-title = Bienvenue{ $named ->
         [0] {""}

@@ -33,6 +33,7 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
         name: None,
         cancelled: None,
         replaced_by: None,
+        switched: false,
     }
 }
 

@@ -158,7 +158,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
     ana.does(&format!("documents confirm {} --yes", id(&ana, "U-1")));
     ana.does(&format!("documents correct {} --due {}", id(&ana, "U-2"), day(-30)));
     assert_eq!(ana.items("documents --due").len(), 2);
-    assert!(today(&ana).concat().contains("2 more bills are due"));
+    assert!(today(&ana).concat().contains("2 older bills may still be unpaid"));
 
     let imports = ana.items("imports");
     assert!(imports.len() == 2 && imports.iter().all(|one| one["from_mailbox"].is_string()), "{imports:?}");

@@ -95,6 +95,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     let mut page = enter(&ana);
     assert!(read(&mut page, &home).contains("probably replaces your contract with Ondelle"));
     let old = ana.items("intent list")[0]["switch"]["replaces"].take();
+    ana.does("rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes");
     let phrases = ["Compare offers", "Get confirmation from Lumen", "Make sure your contract with Ondelle"];
     for (form, expected) in [
         ("stage=dropped", [true, false, false]),
@@ -107,6 +108,10 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
         page.submit(&home, &switch, form);
         let today = read(&mut page, "/");
         assert_eq!(phrases.map(|phrase| today.contains(phrase)), expected, "{form}: {today}");
+        let (contracts, is_done) = (read(&mut page, "/contracts"), form == "stage=done");
+        let said = ["switched supplier", "Next payment around"].map(|phrase| contracts.contains(phrase));
+        assert_eq!(said, [is_done, !is_done], "{form}: {contracts}");
+        assert_eq!(read(&mut page, "/move").contains("Tell your new supplier too"), is_done, "{form}");
     }
     assert!(page.get(&home).body.contains("/requests/new?who=company"));
     page.submit(&home, "/requests/notice", &format!("who={}&kind=energy&by=button", text(&old["company"])));

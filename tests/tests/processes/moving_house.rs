@@ -83,7 +83,14 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     }
     assert!(!page.get("/").body.contains("Your address has changed"));
     assert_eq!(stage(&ana), "done");
+    let perrin = page.get("/companies/Perrin").body;
+    has(&perrin, &[NEW, "given them your new address"]);
+    assert!(!perrin.contains(OLD) && !page.get("/data/contact/me").body.contains("may have an old one"));
     assert_eq!(ana.does("rights moving --undo Perrin")["stage"], "moved");
+    has(&page.get("/companies/Perrin").body, &[OLD]);
+    ana.does("rights moving --told Perrin");
+    ana.does("set contact/me/city=Brest");
+    assert!(!page.get("/companies/Perrin").body.contains("Brest"), "it was not told of a later change");
 }
 
 #[test]
@@ -96,7 +103,12 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
         letter["request"].as_str().unwrap().to_owned()
     };
     has(&ana.refused("rights moving --city Lyon --on 2099-01-01 --yes").message, &["incomplete address"]);
+    has(&page_of(&ana).get("/").body, &["Change your address once"]);
+    ana.does("set contact/me/country=");
     plan(&ana, 10);
+    ana.does("set contact/me/country=France");
+    let view = ana.does("rights moving");
+    assert_eq!([&view["stage"], &view["pending"]["country"]], ["waiting", "France"]);
     let draft = write();
     plan(&ana, 20);
     assert_eq!(ana.does(&format!("rights show {draft}"))["state"], "withdrawn");

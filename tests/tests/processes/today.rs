@@ -125,6 +125,8 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     assert!(!today.lists("price went up"));
 
     on(&mut ana, "2031-02-22").begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
+    // No statement shows January's payment to the cinema, and February's is still expected.
+    Today::of(&ana).says("€399.99 expected in the next 7 days", 1);
     bring_statement(&world, &ana, "2031-02-21;VIR SEPA TILLEUL;-15,00;EUR\n");
     Today::of(&ana).begins_with(&["Salle Ourcq renews"]);
     let today = on(&mut ana, "2031-03-14");

@@ -120,6 +120,8 @@ json_structs! {
         current: BTreeMap<String, String>,
         /// The address that has not taken effect.
         pending: BTreeMap<String, String>,
+        /// The address has changed again since the move, so those who were told don't have the current one.
+        superseded?: bool,
         /// The fields whose loans get the new address.
         paths: Vec<String>,
         /// The checklist, the most urgent first.

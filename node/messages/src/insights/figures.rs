@@ -163,13 +163,13 @@ pub fn price(locale: &Locale, contract: &ContractJson) -> String {
 
 /// Whether a contract runs for a quarter or longer, and renews within `days`.
 pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
-    contract.cancelled.is_none()
+    contract.is_running()
         && contract.months >= 3
         && (0..=days).contains(&days_between(locale.day_ahead(0), day(&contract.to)))
 }
 
 pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
-    contract.cancelled.is_none() && contract.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+    contract.is_running() && contract.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
 }
 
 /// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`

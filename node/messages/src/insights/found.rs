@@ -23,7 +23,7 @@ pub struct Found<'c> {
 
 impl<'c> Found<'c> {
     pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
-        let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.cancelled.is_none()).collect();
+        let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.is_running()).collect();
         contracts.sort_by_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
         (!contracts.is_empty()).then_some(Self { locale, contracts })
     }

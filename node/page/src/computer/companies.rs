@@ -9,6 +9,7 @@ pub(crate) mod one;
 mod paid;
 pub(crate) mod same;
 mod suggestions;
+mod told;
 mod unknown;
 
 use std::{cmp::Reverse, collections::HashSet, time::Duration};
@@ -24,7 +25,7 @@ use allod_messages::things::{is_mine, selector_label, yours};
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
-use self::suggestions::suggestions;
+use self::{suggestions::suggestions, told::Told};
 use crate::{
     computer::places::back_to_companies,
     framework::{
@@ -52,7 +53,15 @@ pub fn routes() -> Routes {
 
 /// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, PageError> {
-    if context.is_company() { Ok(Vec::new()) } else { context.items(ListCompanies::new().brief(true)).await }
+    if context.is_company() { Ok(Vec::new()) } else { listed(context, ListCompanies::new().brief(true)).await }
+}
+
+async fn listed(context: &PageContext, request: ListCompanies) -> Result<Vec<CompanyJson>, PageError> {
+    let (mut all, told) = (context.items(request).await?, Told::read(context).await?);
+    for one in &mut all {
+        told.update(one);
+    }
+    Ok(all)
 }
 
 /// Whether a request went to this company, by letter or to one of its peers.
@@ -184,7 +193,8 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[RequestJ
 
 /// Answers a question such as "Who has my address?" from loans, notes and evidence together.
 pub async fn having(context: &PageContext, what: &str) -> PageResult {
-    let all = context.items(ListCompanies::new().has(what)).await?;
+    let mut all = listed(context, ListCompanies::new().has(what)).await?;
+    all.sort_by_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();

@@ -451,6 +451,7 @@ fn file(answer: &ImportedJson) -> Markup {
                     @if let Some(count) = answer.mails { (msg!("companies-mail-read", count)) " " }
                     (link_to("/companies/found", "page-found-see"))
                 }
+                @if answer.format == "mail" { (paragraph("companies-mail-no-bills")) }
             }
         }
         @if held > 0 {

@@ -1,9 +1,9 @@
 //! The one screen for moving house, which is a form until the move is planned and then its checklist.
 
 use allod_api::{
-    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, FURTHER_LINES, MAIN_LINES, MoveJson, MoveRole, MoveStage,
-    MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove, ShowMove, Text, TickMove,
-    address_line,
+    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ContractJson, FURTHER_LINES, ListContracts, MAIN_LINES,
+    MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove,
+    ShowMove, Text, TickMove, address_line, addressee,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -44,10 +44,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .action(PATH, if view.stage.is_on_hold() { "moving-review" } else { "moving-open" })
         .cause(format!("{:?}", view.stage))
         .lasting();
-    // What is left after the move has no deadline, and must not stand above a bill that has one.
-    if let Some(day) = view.day.filter(|_| !view.stage.has_moved()) {
+    // What is left after moving day has no deadline, and must not stand above a bill that has one.
+    if let Some(day) = view.day.filter(|day| !view.stage.has_moved() || *day == view.today) {
         item = item.deadline(day.0);
-        if view.stage != MoveStage::Waiting {
+        if view.stage != MoveStage::Waiting && !view.stage.has_moved() {
             item = item.end(msg!("moving-planned-for", date = locale().date_text(day.0)));
         }
     }
@@ -108,6 +108,7 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
 async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
     let (stage, followers) = (view.stage, followers(context, &view).await?);
+    let contracts = context.items_if_any(ListContracts::new()).await?;
     let current = address_line(&view.current);
     context.screen(Tab::Today, "moving-title").show(html! {
         div.top {
@@ -142,10 +143,10 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
             (paragraph(moving::effect(&view, lang())))
             (changes(context, &view, sent))
             (followers)
-            (checklist(context, &view, sent))
+            (checklist(context, &view, &contracts, sent))
         } @else {
             (followers)
-            (checklist(context, &view, sent))
+            (checklist(context, &view, &contracts, sent))
             (changes(context, &view, sent))
         }
     })
@@ -241,13 +242,15 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
     })
 }
 
-fn checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+fn checklist(context: &PageContext, view: &MoveJson, contracts: &[ContractJson], sent: &FormData) -> Markup {
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
     let open = Vec::from_iter(view.open().take(LINES));
     let (optional, done) =
         (view.in_state(&[State::Optional]), view.in_state(&[State::Sent, State::Told, State::Skipped]));
-    let rows = |tasks: &[&MoveTaskJson]| ledger(tasks, |task| row(context, view, task));
+    let rows = |tasks: &[&MoveTaskJson]| {
+        ledger(tasks, |task| row(context, view, task, !is_cancelled && has_left(task, contracts)))
+    };
     html! {
         div.stack #todo {
             @for group in open.chunk_by(|one, next| one.role == next.role) {
@@ -280,7 +283,14 @@ fn checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup 
     }
 }
 
-fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson) -> Markup {
+/// Whether a switch has ended the last contract with this company.
+fn has_left(task: &MoveTaskJson, contracts: &[ContractJson]) -> bool {
+    let is_its = |contract: &ContractJson| addressee("", &contract.group) == task.id;
+    contracts.iter().any(|one| one.switched && is_its(one))
+        && !contracts.iter().any(|one| one.is_running() && is_its(one))
+}
+
+fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: bool) -> Markup {
     // A peer may have taken the name of another company.
     let is_namesake = task.id.starts_with("c-") && task.who.as_ref() == Some(&task.id);
     let name =
@@ -296,6 +306,7 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson) -> Markup {
                 @else { (bdi(name)) }
             }
         }
+        @if is_former && task.state.is_open() { (paragraph("moving-switched")) }
         @if task.state != State::Untold { (paragraph(moving::state(task, view.stage))) }
         @else if let Some(needs) = &task.needs { p { (needs) } }
         (context.actions_form(PATH, html! {

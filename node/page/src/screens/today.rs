@@ -48,8 +48,10 @@ async fn today(context: PageContext) -> PageResult {
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
     let notes = context.section(Section::BelowNews).await?;
+    let is_moving = agenda.open.iter().any(|item| item.link == "/move");
+    let moving = html! { @if has_address && !is_moving { p.small.soft { (say("page-moving")) } } };
     if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
-        let ways = html! { (ways) (notes) };
+        let ways = html! { (ways) (notes) (moving) };
         let content = if has_address { what_now(first_name, &ways) } else { begin(&context, first_name, &ways) };
         return context.screen(Tab::Today, "page-place-today").show(content);
     }
@@ -61,7 +63,6 @@ async fn today(context: PageContext) -> PageResult {
         count = pressing,
         news = agenda.open.len()
     );
-    let is_moving = agenda.open.iter().any(|item| item.link == "/move");
     let holdings = lent.by_company();
     let first = html! {
         (doubts)
@@ -78,6 +79,7 @@ async fn today(context: PageContext) -> PageResult {
             (first)
             @if is_complete && !agenda.has_put_off() { (aside("page-today-nothing-else")) }
             (ways)
+            (moving)
         } @else {
             div.sides {
                 div.stack {
@@ -98,7 +100,7 @@ async fn today(context: PageContext) -> PageResult {
                     @if holdings.len() > HOLDERS_SHOWN {
                         (link_line("/companies", msg!("page-all-companies", count = holdings.len())))
                     }
-                    @if has_address && !is_moving && !holdings.is_empty() { p.small.soft { (say("page-moving")) } }
+                    (moving)
                 }
             }
         }

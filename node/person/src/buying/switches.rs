@@ -5,7 +5,9 @@
 
 use std::collections::BTreeMap;
 
-use allod_api::{ChoiceJson, ChoiceState, Day, NoteSwitch, OldContractJson, SwitchJson, SwitchStage, addressee};
+use allod_api::{
+    ChoiceJson, ChoiceState, ContractJson, Day, NoteSwitch, OldContractJson, SwitchJson, SwitchStage, addressee,
+};
 use allod_app::{
     books::books,
     server::{
@@ -30,6 +32,8 @@ use crate::{companies::lookup, letters::cancellations::Cancellation};
 
 /// In these categories an offer usually replaces a contract. In the others it is more often a purchase.
 const REPLACING: [Category; 4] = [Category::Energy, Category::Phone, Category::Insurance, Category::Bank];
+/// An old contract that is paid more than this many days after the choice has not ended.
+const FINAL_BILL_DAYS: i64 = 45;
 
 /// At most one switch for each wish that the engine keeps.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -218,15 +222,22 @@ pub async fn note(api: &Api, NoteSwitch { id, stage, replaces }: NoteSwitch) -> 
     Ok(wish)
 }
 
-/// The wishes whose chosen offers replace a contract, by the id of that contract's last payment.
-pub async fn replacing(api: &Api, books: &Books) -> Reply<BTreeMap<String, String>> {
+/// Marks the contracts that chosen offers replace.
+pub async fn mark_replaced(api: &Api, books: &Books, mut described: Vec<ContractJson>) -> Reply<Vec<ContractJson>> {
     let all = api.row::<Switches>().await?;
     if all.0.is_empty() {
-        return Ok(BTreeMap::new());
+        return Ok(described);
     }
-    let one = |wish: &WishView| {
-        let contract = all.of(wish).filter(|switch| switch.stage() != SwitchStage::Dropped)?.old?.contract(books)?;
-        Some((records(books, contract).next()?.to_owned(), wish.id.long()))
-    };
-    Ok(api.output(wishes::List).await?.iter().rev().filter_map(one).collect())
+    for wish in api.output(wishes::List).await?.iter().rev() {
+        let Some(switch) = all.of(wish).filter(|switch| switch.stage() != SwitchStage::Dropped) else { continue };
+        let Some(contract) = switch.old.and_then(|old| old.contract(books)) else { continue };
+        let last = records(books, contract).next();
+        let Some(json) = described.iter_mut().find(|json| Some(json.record.as_str()) == last) else { continue };
+        // A payment for a quarter or longer is a renewal, and never a final bill.
+        let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
+        let is_still_paid = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added))) > allowed;
+        json.replaced_by = Some(wish.id.long());
+        json.switched = switch.stage() == SwitchStage::Done && !is_still_paid;
+    }
+    Ok(described)
 }

@@ -15,14 +15,13 @@ use allod_messages::insights::{contract_json, figures::label, written};
 use itertools::Itertools;
 
 use super::names;
-use crate::{buying::switches, letters::cancellations::Cancellation};
+use crate::letters::cancellations::Cancellation;
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
     let (mut labels, mut given) = (labels(api, books).await?, names::given(api, books).await?);
     let mut guessed = guessed_names(books, &labels);
     let all = Cancellation::all(api, books).await?;
-    let replacing = switches::replacing(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {
         request: one.request.clone(),
         company: one.who.clone(),
@@ -40,10 +39,12 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
         label: labels.remove(&place).map(|[last, _]| last).filter(|label| !label.is_empty()),
         name: given.remove(&place).or_else(|| guessed.remove(&place)),
         cancelled: all.iter().find(|one| one.ends(contract)).map(described),
-        replaced_by: replacing.get(last_record(books, contract)).cloned(),
         ..contract_json(contract)
     };
-    Ok((books.contracts.iter().enumerate().map(marked).collect(), all.iter().map(described).collect()))
+    let contracts = books.contracts.iter().enumerate().map(marked).collect_vec();
+    #[cfg(not(target_arch = "wasm32"))]
+    let contracts = crate::buying::switches::mark_replaced(api, books, contracts).await?;
+    Ok((contracts, all.iter().map(described).collect()))
 }
 
 /// The id of a contract's last payment.

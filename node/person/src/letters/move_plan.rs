@@ -75,7 +75,18 @@ impl Row for Agreed {
 
 impl Plan {
     pub async fn load(api: &Api) -> Reply<Option<Self>> {
-        Ok(api.row::<Stored>().await?.0)
+        let Some(mut plan) = api.row::<Stored>().await?.0 else { return Ok(None) };
+        // A letter asks for the country if it is missing. Giving it changes neither address.
+        if plan.progress != Progress::Cancelled
+            && !plan.new.contains_key("country")
+            && let Some((line, country)) = Current::read(api).await?.lines.remove_entry("country")
+        {
+            if plan.progress == Progress::Pending {
+                plan.former.insert(line.clone(), country.clone());
+            }
+            plan.new.insert(line, country);
+        }
+        Ok(Some(plan))
     }
 
     pub async fn remove(api: &Api) -> Reply<()> {

@@ -47,6 +47,7 @@ async fn summary(api: &Api, plan: Option<&Plan>, current: &Current) -> Reply<Mov
         today: today(api),
         current: current.lines.clone(),
         pending: plan.filter(|_| stage.is_pending()).map(|plan| plan.new.clone()).unwrap_or_default(),
+        superseded: stage.has_moved() && plan.is_some_and(|plan| plan.new != current.lines),
         paths: current.paths(),
         items: Vec::new(),
     })

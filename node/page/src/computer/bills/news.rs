@@ -46,8 +46,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         }
     }
     let waiting = sound.iter().chain(&doubtful).filter(|one| one.waiting).collect();
+    let are_old = more_due.iter().all(|bill| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start()));
+    let due_title = if are_old { "documents-news-old" } else { "documents-news-more-due" };
     for (bills, rank, title, line, link) in [
-        (more_due, Rank::Due, "documents-news-more-due", "documents-news-see", DUE),
+        (more_due, Rank::Due, due_title, "documents-news-see", DUE),
         (more_new, Rank::NewBill, "documents-news-more-new", "documents-news-see", "/documents"),
         (waiting, Rank::Waits, "documents-news-waiting", "documents-waiting-why", "/documents?waiting=true"),
     ] {

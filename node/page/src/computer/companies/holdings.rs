@@ -4,7 +4,7 @@ use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHisto
 use allod_messages::things::{ME, in_order, of_fields};
 use maud::{Markup, Render, html};
 
-use super::{in_sentence, label};
+use super::{in_sentence, label, told::Told};
 use crate::framework::{Field, PageContext, PageError, bdi, company_path, marked, parts::*, time};
 
 /// The user's value when the company got it, and whether it has changed since.
@@ -35,7 +35,7 @@ async fn value_then(
 }
 
 /// Renders each held thing with its value, the evidence, and buttons to confirm or deny it.
-pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
+pub(super) async fn holdings(context: &PageContext, one: &CompanyJson, told: &Told) -> Result<Markup, PageError> {
     // Without own details there are no values to show.
     let mine = in_order(&context.items_if_any(ReadFields::new([ME])).await?);
     let action = format!("{}/note", company_path(&one.who.handle));
@@ -50,7 +50,10 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
                         dt { @if label == hold.what { (say("page-register-other-thing")) } @else { (bdi(&label)) } }
                         dd.value { @if hold.sure { (marked(value)) } @else { (value) } }
                         dd.small.soft {
-                            (evidence(one, hold)) @if is_former { " " (say("page-register-former")) }
+                            @let is_told = told.covers(&one.who.id, hold);
+                            @if !(is_told && told.has_moved()) { (evidence(one, hold)) }
+                            @if is_former { " " (say("page-register-former")) }
+                            @if is_told { " " (link_to("/move", "moving-was-told")) }
                         }
                         @if !hold.sure || hold.by == KnownBy::Typed {
                             dd.small {

@@ -5,7 +5,7 @@ use allod_api::{
 };
 use maud::{Markup, html};
 
-use super::{choices, correct, holdings::holdings, newsletters, offers, paid, same, sure_count, went_to};
+use super::{choices, correct, holdings::holdings, newsletters, offers, paid, same, sure_count, told::Told, went_to};
 use crate::{
     computer::{bills, insights::contracts, places::back_to_companies},
     framework::{PageContext, PageError, PageResult, Tab, bdi, company_path, features::CompanySections, parts::*},
@@ -41,8 +41,10 @@ pub async fn connected(context: &PageContext, mut one: CompanyJson) -> Result<Co
     let mut sections = sections(context, &one).await?;
     one.holds.retain(|hold| hold.by != KnownBy::Peer);
     if !one.holds.is_empty() {
+        let told = Told::read(context).await?;
+        told.update(&mut one);
         sections.below_loans = html! {
-            section.part { (subheading("page-register-besides")) (holdings(context, &one).await?) }
+            section.part { (subheading("page-register-besides")) (holdings(context, &one, &told).await?) }
             (sections.below_loans)
             (newsletters::section(context, &one).await?)
         };
@@ -53,7 +55,7 @@ pub async fn connected(context: &PageContext, mut one: CompanyJson) -> Result<Co
 /// The page of a company without Allod, or of any other payee.
 pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
     // What the user took off the list keeps its payments and corrections, but takes no notes and gets no letters.
-    let (one, is_aside) = match context.try_call_or_none(ShowCompany::new(name)).await {
+    let (mut one, is_aside) = match context.try_call_or_none(ShowCompany::new(name)).await {
         Ok(Some(one)) => (one, false),
         Ok(None) => (context.call(ShowCompany::new(name).all(true)).await?, true),
         Err(error) => return choices::which(context, &error, company_path).await,
@@ -61,6 +63,8 @@ pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(context.forward(company_path(peer)));
     }
+    let told = Told::read(context).await?;
+    told.update(&mut one);
     let sections = sections(context, &one).await?;
     context.screen(Tab::Companies, &one.who.company).show(html! {
         (back_to_companies())
@@ -72,7 +76,7 @@ pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
                 @if !one.unlisted {
                     (aside(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" }))
                 }
-                (holdings(context, &one).await?)
+                (holdings(context, &one, &told).await?)
             }
         }
         (sections.below_loans)

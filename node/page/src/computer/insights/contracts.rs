@@ -36,10 +36,10 @@ enum Part {
 
 impl Part {
     fn of(contract: &ContractJson) -> Self {
-        match contract.cancelled {
-            Some(_) => Self::Cancelled,
-            None if contract.months >= 3 => Self::Renewing,
-            None => Self::Frequent,
+        match contract.months {
+            _ if !contract.is_running() => Self::Cancelled,
+            3.. => Self::Renewing,
+            _ => Self::Frequent,
         }
     }
 
@@ -57,7 +57,7 @@ pub async fn all(context: PageContext) -> PageResult {
     let mut all = indexed(&context, ListContracts::new()).await?.items;
     // They come by their next payment. One whose day has passed since the last statement is not the next to renew.
     all.sort_by_key(|contract| (Part::of(contract), !is_within(&contract.to, 0)));
-    let running = all.iter().filter(|contract| contract.cancelled.is_none()).count();
+    let running = all.iter().filter(|contract| contract.is_running()).count();
     let title = match all.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).count() {
         0 => msg!("insights-contracts", count = running),
         count => msg!("insights-renew-soon", count),
@@ -114,11 +114,13 @@ fn row(context: &PageContext, contract: &ContractJson, title: &Markup) -> Markup
         @if let Some(cancelled) = &contract.cancelled {
             p { a href=(rights::path(&cancelled.request)) { (dates(cancelled)) } }
             @if let Some(warning) = warning(&locale(), cancelled) { p.late { (warning) "." } }
+        } @else if contract.switched {
+            (paragraph("contracts-switched"))
         } @else {
             (outlook(contract))
         }
         div.drawers {
-            @if contract.cancelled.is_none() {
+            @if contract.is_running() {
                 (link_to(cancel_path(contract), with_unseen("insights-end-it", &name)))
             }
             @if let Some(wish) = &contract.replaced_by {

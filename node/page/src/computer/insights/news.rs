@@ -9,7 +9,7 @@ use allod_client::ClientError;
 use allod_core::finance::sums::REFUNDS;
 use allod_messages::{
     insights::{
-        figures::{comparison, day, full_name, measure, number, renews_within, rise, rose_within},
+        figures::{comparison, day, full_name, measure, months_before, number, renews_within, rise, rose_within},
         period::{Period, opens, used},
     },
     letter_format::long_date,
@@ -34,6 +34,8 @@ const RENEWS_DAYS: i64 = 45;
 const DEARER_DAYS: i64 = 35;
 /// After this many days without a payment, Today asks for a newer statement.
 const STALE_DAYS: i64 = 14;
+/// A monthly payment is still expected after this many that no statement covers.
+const UNSEEN_MONTHS: i64 = 2;
 /// The kind of the records in which earlier versions noted the renewals that the user wants.
 const KEPT: &str = "renewal";
 
@@ -80,9 +82,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 /// Says which regular payments are expected within a week, and which longer contract renews next.
 fn summary(contracts: &[ContractJson]) -> Vec<Item> {
-    let coming = contracts.iter().filter(|one| one.cancelled.is_none() && is_within(&one.to, 0));
+    let coming = contracts.iter().filter(|one| one.is_running() && is_within(&one.to, 0));
     let coming = coming.sorted_by_key(|one| &one.to).collect_vec();
-    let week = coming.iter().filter(|one| day(&one.to) <= locale().day_ahead(7));
+    let week = contracts.iter().filter(|one| is_paid_this_week(one));
     let sums = week.clone().map(|one| (&one.unit, number(&one.value))).into_grouping_map().sum();
     let mut items = Vec::new();
     if !sums.is_empty() {
@@ -101,6 +103,13 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
         ));
     }
     items
+}
+
+/// The rent is due also while last month's is in no statement yet.
+fn is_paid_this_week(contract: &ContractJson) -> bool {
+    let week = locale().day_ahead(0)..=locale().day_ahead(7);
+    let unseen = if contract.months == 1 { UNSEEN_MONTHS } else { 0 };
+    contract.is_running() && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {

@@ -1,0 +1,43 @@
+//! Brings what the moving checklist knows to the screens that say who has the address.
+
+use std::collections::HashSet;
+
+use allod_api::{ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove, things::answers};
+use allod_formats::time_text::{known_time, now};
+
+use crate::framework::{PageContext, PageError};
+
+/// The companies that were told of the move, by a letter or by the person.
+#[derive(Default)]
+pub(super) struct Told {
+    ids: HashSet<String>,
+    has_moved: bool,
+}
+
+impl Told {
+    pub async fn read(context: &PageContext) -> Result<Self, PageError> {
+        let brief = context.call(ShowMove::new().brief(true)).await?;
+        if brief.superseded || !(brief.stage.is_pending() || brief.stage.has_moved()) {
+            return Ok(Self::default());
+        }
+        let view = context.call(ShowMove::new()).await?;
+        let told = view.in_state(&[MoveTaskState::Sent, MoveTaskState::Told]);
+        Ok(Self { ids: told.iter().map(|task| task.id.clone()).collect(), has_moved: view.stage.has_moved() })
+    }
+
+    /// Whether this is the address, and its holder was told.
+    pub fn covers(&self, id: &str, hold: &HoldJson) -> bool {
+        self.ids.contains(id) && hold.by != KnownBy::Peer && answers(&hold.what, ADDRESS_PATH)
+    }
+
+    /// After the move, a company that was told has the current address.
+    pub fn update(&self, one: &mut CompanyJson) {
+        for hold in one.holds.iter_mut().filter(|hold| self.has_moved && self.covers(&one.who.id, hold)) {
+            (hold.sure, hold.since) = (true, Some(known_time(now())));
+        }
+    }
+
+    pub const fn has_moved(&self) -> bool {
+        self.has_moved
+    }
+}
