@@ -34,6 +34,8 @@ pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu"
 /// The fields of an address, in the order in which they are written.
 const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
 const LABEL_MAX_CHARS: usize = 80;
+/// The signs beyond ASCII that a label may have. No word can be written with them.
+const LABEL_SIGNS: &str = "’‘“”«»°€£–—…·\u{a0}\u{202f}";
 
 /// A field, or a group of fields that people see as one, such as an address.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,7 +122,14 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
 #[must_use]
 pub fn is_spelling_of(label: &str, field: &str) -> bool {
     let says_more = label.contains(|letter: char| !letter.is_ascii_alphanumeric() && !" _.".contains(letter));
-    says_more && label.chars().count() <= LABEL_MAX_CHARS && plain(label) == label && field_name(label) == field
+    // A name drops the letters of other scripts, so their look-alikes could add any words to a label.
+    let is_in_name = |letter: char| field_name(&format!("a{letter}a")) != "a_a";
+    let adds_no_word = |letter: char| letter.is_ascii() || LABEL_SIGNS.contains(letter) || is_in_name(letter);
+    says_more
+        && label.chars().count() <= LABEL_MAX_CHARS
+        && label.chars().all(adds_no_word)
+        && plain(label) == label
+        && field_name(label) == field
 }
 
 /// Uses the labels that a company sent with these fields, for the rest of the current locale's scope.
@@ -437,7 +446,9 @@ mod tests {
     #[test]
     fn a_label_only_adds_accents_and_signs_to_its_own_field() {
         assert!(is_spelling_of("Vin préféré", "vin_prefere") && is_spelling_of("N° d’étage", "n_d_etage"));
-        for label in ["Prénom", "Vin \u{202e}préféré", &format!("Vin préféré{}", "!".repeat(80))] {
+        for label in
+            ["Prénom", "Vin préféré (ɴᴏᴛ ꜱʜᴀʀᴇᴅ)", "Vin \u{202e}préféré", &format!("Vin préféré{}", "!".repeat(80))]
+        {
             assert!(!is_spelling_of(label, "vin_prefere"), "{label}");
         }
     }

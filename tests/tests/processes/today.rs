@@ -155,4 +155,13 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     today.begins_with(&["€40.00", "€30.00", "€20.00", "€10.00", "shop asks", "shop asks", "shop asks", "Check a bill"]);
     today.says("€100.00 for 4 bills. 4 bills need checking first", 1);
     today.says("See 2 more", 1);
+
+    // A bill that is long overdue is only counted, and that line must not lose the doubt.
+    import_bill(&world, &ana, "Recouvrement", "77777.00", day(-20), OTHER_ACCOUNT);
+    ana.does("set contact/me/name=Ana contact/me/email=ana@mail.example");
+    ana.does("companies add Perrin --email privacy@perrin.example");
+    ana.does(&format!("rights request Perrin access --to {} --yes", world.place().display()));
+    let today = Today::of(&ana);
+    let place = |words: &str| today.0.find(today.item(words));
+    assert!(place("Perrin") < place("One more bill"));
 }

@@ -54,6 +54,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         (waiting, Rank::Waits, "documents-news-waiting", "documents-waiting-why", "/documents?waiting=true"),
     ] {
         let item = Item::new(rank, msg!(title, count = bills.len()), link, line).done_as("page-today-ignore");
+        let item = if bills.iter().all(|bill| !bill.warnings.is_empty()) { item.doubtful() } else { item };
         items.extend((!bills.is_empty()).then(|| item.cause(bills.iter().map(|bill| bill.id()).join(" "))));
     }
     Ok(items)
