@@ -142,6 +142,7 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         node.lock().await?;
         api.kept::<LastViews>().clear();
         allod_person::mailboxes::wake(&api);
+        allod_person::letters::own_reply::forget_attachments(&api).await;
         allod_app::books::forget(&api).await;
         allod_company::customers::roster::forget(&api).await;
         page_of(&api).forget().await;

@@ -12,7 +12,7 @@ pub mod move_plan;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod moving;
 #[cfg(not(target_arch = "wasm32"))]
-mod own_reply;
+pub mod own_reply;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod replies;
 #[cfg(not(target_arch = "wasm32"))]

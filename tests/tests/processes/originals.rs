@@ -80,8 +80,14 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     again.start();
     assert!(page(&again).get(&link).body == bill);
 
+    // A reply that is never sent keeps no file beyond a lock, and no original beyond its record.
+    let attach = |file: &str| assert_eq!(control::request(&ana, "POST", "/v1/attachments?name=a", file).status, 200);
+    attach("A passport");
+    ana.does("lock");
+    ana.does("unlock");
+    attach(&bill);
     ana.does(&format!("remove {document} --yes"));
-    assert!(!has(&ana, bill.as_bytes()));
+    assert_eq!([has(&ana, bill.as_bytes()), has(&ana, b"A passport")], [false; 2]);
     ana.does(&import);
     assert_eq!(rows_of_files(&mut ana), [1, 1], "a removed document stays removed, and the picture stays");
 }

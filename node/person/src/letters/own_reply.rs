@@ -30,7 +30,7 @@ use tokio::sync::Mutex;
 use super::{
     composer::{paragraphs, recipient, within_limits},
     listing::{described, find, today},
-    replies::domain_of,
+    replies::speaks_for,
     sending::{keep_copy, new_message_id, sending_mailboxes},
     store,
 };
@@ -56,12 +56,20 @@ pub async fn hold_attachment(api: Api, file: Whole, asked: UploadAttachment) -> 
     }
     let (stored, held) = (files::put(&api, &asked.name, bytes).await?, api.kept::<Held>());
     let file = files::find(&api, &stored.fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
-    let mut held = held.0.lock().await;
-    if held.len() == HELD_MAX {
-        held.pop_front();
+    // The original of a document must still go when that document is removed.
+    if !files::is_named(&api, &file.fingerprint).await? {
+        let mut held = held.0.lock().await;
+        if held.len() == HELD_MAX {
+            held.pop_front();
+        }
+        held.push_back(stored);
     }
-    held.push_back(stored);
     Ok(AttachmentJson { fingerprint: file.fingerprint, name: file.name })
+}
+
+/// Lets go of the files that were never sent. They are removed after the next unlocking.
+pub async fn forget_attachments(api: &Api) {
+    api.kept::<Held>().0.lock().await.clear();
 }
 
 async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
@@ -86,14 +94,17 @@ struct Origin<'p> {
 }
 
 impl<'p> Origin<'p> {
-    /// The last letter to the domain of a confirmed mail, or else the last one to the company.
+    /// The last letter to the sender of a confirmed mail or to a colleague, or else the last one to the company.
     fn of(proceeding: &'p Proceeding, confirmed: Option<&LetterReply>) -> Option<Self> {
         proceeding.posted().into_iter().rev().find_map(|posted| {
             let is_its = |one: &&Mailing| one.letter == posted.place as u64 && one.outcome != MailingOutcome::Refused;
             let mailing = proceeding.mailings.iter().rfind(is_its);
             let origin = Self { place: posted.place, letter: posted.written.letter.as_ref()?, mailing };
             let fits = match confirmed {
-                Some(mail) => domain_of(&origin.address()) == domain_of(&mail.from),
+                Some(mail) => {
+                    let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
+                    speaks_for(&mail.from, &origin.address(), &own)
+                }
                 None => posted.written.what != StepKind::Complaint,
             };
             fits.then_some(origin)
@@ -285,4 +296,27 @@ async fn finish(api: &Api, proceeding: &mut Proceeding, place: usize) -> Reply<(
         proceeding.steps.push(resumed);
     }
     store::write(api, proceeding, &changed).await
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_api::{Law, RightWord};
+
+    use super::*;
+    use crate::letters::tests::sent;
+
+    #[test]
+    fn a_guessed_recipient_gains_nothing_from_a_later_letter_to_its_neighbour() {
+        for addresses in [["thief@gmail.com", "shop@gmail.com"], ["a@thief.desk.example", "a@shop.desk.example"]] {
+            let mut request = sent(Law::Fr, RightWord::Access, "2027-01-04");
+            request.steps.extend_from_within(..);
+            for (place, to) in [0, 2].into_iter().zip(addresses) {
+                request.steps[place].letter.get_or_insert_default().email = to.to_owned();
+            }
+            for from in addresses {
+                let mail = LetterReply { from: from.to_owned(), sure: true, ..LetterReply::default() };
+                assert_eq!(Origin::of(&request, Some(&mail)).unwrap().address(), from);
+            }
+        }
+    }
 }

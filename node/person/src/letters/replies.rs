@@ -139,18 +139,23 @@ fn is_automatic(head: &Head) -> bool {
     head.is_automatic || head.is_report || AUTOMATIC.iter().any(|beginning| subject.starts_with(beginning))
 }
 
-pub(super) fn domain_of(address: &str) -> Option<&str> {
+fn domain_of(address: &str) -> Option<&str> {
     registered_domain(address.rsplit_once('@')?.1)
 }
 
-/// Whether an address is at the domain to which a letter went. Where strangers have addresses too, such as at a help
+/// Whether `from` is at the domain of the recipient `to`. Where strangers have addresses too, such as at a help
 /// desk service or beside the person's `own`, it must be the very address.
-pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
+pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
     let Some(domain) = domain_of(from) else { return false };
     let is_shared = is_provider(domain) || is_mailer(domain) || own.iter().any(|own| domain_of(own) == Some(domain));
     // Two hosts side by side may be two customers of a service that Allod does not know.
     let host = |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
-    let is_nested = |to: &str| host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
+    let is_nested = host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
+    to == from || (domain_of(to) == Some(domain) && !is_shared && is_nested)
+}
+
+/// Whether an address [`speaks_for`] the recipient of one of the request's letters.
+pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
     let written = request.steps.iter().filter_map(|step| Some(&step.letter.as_ref()?.email));
     // An address that was corrected before sending, or that bounced, may be a stranger's.
     let mailed = request
@@ -159,7 +164,7 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
         .filter(|mailing| matches!(mailing.outcome, MailingOutcome::Sent | MailingOutcome::Unknown));
     let addresses = mailed.map(|mailing| &mailing.to).chain(written.filter(|_| request.mailings.is_empty()));
     let mut addresses = addresses.map(|to| to.to_lowercase());
-    addresses.any(|to| to == from || (domain_of(&to) == Some(domain) && !is_shared && is_nested(&to)))
+    addresses.any(|to| speaks_for(from, &to, own))
 }
 
 /// Keeps a mail with the request that it answers. This is durable, and a second call with the same mail adds nothing.

@@ -279,7 +279,7 @@ fn step(what: StepKind, on: &str) -> LetterStep {
     LetterStep { what, on: day(on), ground: "a reason".to_owned(), ..LetterStep::default() }
 }
 
-fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
+pub(super) fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
     let [request, who, authority, lang, written, text] = ["r-12345678", "Shop", "ICO", "en", "", ""].map(str::to_owned);
     let steps = vec![step(StepKind::Request, on), step(StepKind::Sent, on)];
     Proceeding {
