@@ -1,6 +1,6 @@
 //! What the features of computers add to the routes that a phone also has.
 
-use allod_app::{computed, files, server::Hooks};
+use allod_app::{computed, server::Hooks};
 
 use crate::{HasNode, assistants, daily_backups};
 
@@ -12,7 +12,7 @@ pub const HOOKS: Hooks = Hooks {
     before_lending: Some(|api, selectors| Box::pin(computed::leaving(api, selectors))),
     describe_ask: Some(|api, ask, detail| Box::pin(assistants::routes::describe_ask(api, ask, detail))),
     before_unproved_answer: Some(|api, ask| Box::pin(assistants::routes::check_unproved_answer(api, ask))),
-    after_removal: Some(|api, kind| Box::pin(files::after_removal(api, kind))),
+    after_removal: None,
     backup_until: Some(|api| Box::pin(daily_backups::schedule::holds_until(api))),
     before_dialling: Some(|api, addresses| Box::pin(api.node().expect(addresses))),
     only_here: Some(allod_network::only_here),

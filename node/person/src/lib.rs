@@ -40,7 +40,7 @@ pub fn routes() -> Routes {
     ])
 }
 
-/// Adds this crate's part in the handlers of rights requests and terms.
+/// Adds this crate's part in the handlers of rights requests, terms and removals.
 #[must_use]
 pub fn with_hooks(hooks: Hooks) -> Hooks {
     Hooks {
@@ -49,6 +49,13 @@ pub fn with_hooks(hooks: Hooks) -> Hooks {
         list_rights: Some(|api, list| Box::pin(letters::listing::list(api, list))),
         #[cfg(not(target_arch = "wasm32"))]
         show_right: Some(|api, id| Box::pin(letters::sending::with_outgoing(api, id))),
+        #[cfg(not(target_arch = "wasm32"))]
+        after_removal: Some(|api, kind| {
+            Box::pin(async move {
+                allod_app::files::after_removal(api, kind).await?;
+                letters::move_plan::after_removal(api, kind).await
+            })
+        }),
         ..hooks
     }
 }

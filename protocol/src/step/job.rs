@@ -99,7 +99,7 @@ impl Job {
 
     /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A large company
     /// leaves it to its [`Round`].
-    pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
+    pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         if Round::takes(tx, [bucket])? { Ok(()) } else { Self::reseal_now(tx, bucket) }
     }
 

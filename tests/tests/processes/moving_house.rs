@@ -1,8 +1,10 @@
 //! Tests of a move that waits for its day, and of its checklist.
 
+use allod_protocol::step::tx::open_row;
 use allod_tests::{
-    process::{Engine, Node, World, eventually, http::Http, pair},
+    process::{Engine, Node, World, eventually, http::Http, pair, until},
     real::clock::Clock,
+    stolen_home::{Way, loot_home},
 };
 use jiff::{Timestamp, ToSpan, tz::TimeZone};
 use serde_json::Value;
@@ -150,4 +152,33 @@ fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     has(&page.get("/").body, &["Your move is on hold"]);
     page.submit("/move", "/move", "do=confirm");
     assert_eq!(back.get(STREET), NEW);
+}
+
+/// Removes something, and waits until the vault opens these words neither in a present row nor in an earlier one.
+fn shreds(ana: &mut Node, removal: &str, words: &[&str]) {
+    let mut rows = Vec::new();
+    let mut count_open = |ana: &mut Node| {
+        ana.stop();
+        let (loot, _) = loot_home(&ana.home, &Way::Nothing).unwrap();
+        ana.start();
+        rows.extend(loot.rows);
+        let opened = rows.iter().filter_map(|(key, stored)| open_row(&loot.vaults[0], key, stored).ok());
+        let all = String::from_iter(opened.map(|(_, plain)| String::from_utf8_lossy(&plain).into_owned()));
+        words.iter().filter(|word| all.contains(**word)).count()
+    };
+    assert_eq!(count_open(ana), words.len(), "the attacker is too weak");
+    ana.does(removal);
+    until(removal, 60, || count_open(ana) == 0);
+}
+
+#[test]
+fn a_cancelled_or_removed_address_and_a_label_are_gone_from_old_bytes_too() {
+    let world = World::new(Engine::Sled);
+    let mut ana = tenant(&world);
+    plan(&ana, 10);
+    page_of(&ana).submit("/data/contact/me", "/set", "record=contact/me&what=Thé+préféré&is=Oolong");
+    shreds(&mut ana, "rights moving --cancel", &[NEW]);
+    shreds(&mut ana, "remove contact/me/the_prefere --yes", &["Thé préféré"]);
+    assert_eq!(plan(&ana, 0)["stage"], "moved");
+    shreds(&mut ana, &format!("remove {STREET} --yes"), &[OLD, NEW]);
 }

@@ -59,5 +59,5 @@ pub async fn forget_unused(api: &Api, of: Option<&Kind>) -> Reply<()> {
         labels
     });
     let unused = unused.await?;
-    api.change_row(move |Labels(all): &mut Labels| all.retain(|key, _| !unused.contains_key(key))).await.map(drop)
+    api.shred_in_row(move |Labels(all): &mut Labels| all.retain(|key, _| !unused.contains_key(key))).await
 }

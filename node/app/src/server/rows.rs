@@ -7,6 +7,7 @@ use allod_protocol::{
     model::codec::Coded,
     step::{
         command::Output,
+        job::Job,
         table::Key,
         task::Task,
         tx::{StepResult, Tx},
@@ -50,12 +51,32 @@ impl Api {
 
     /// Changes a row in one durable step, and returns it as it was before.
     pub async fn change_row<R: Row>(&self, change: impl FnOnce(&mut R) + Send + Sync + 'static) -> Result<R, Failure> {
-        self.step(|tx| {
-            let before: R = tx.get(&Key::meta(R::NAME))?.unwrap_or_default();
+        self.write_row(change, false).await
+    }
+
+    /// Changes a row to remove something private, which then goes from the store's old bytes too.
+    pub async fn shred_in_row<R: Row>(
+        &self,
+        change: impl FnOnce(&mut R) + Send + Sync + 'static,
+    ) -> Result<(), Failure> {
+        self.write_row(change, true).await.map(drop)
+    }
+
+    async fn write_row<R: Row>(
+        &self,
+        change: impl FnOnce(&mut R) + Send + Sync + 'static,
+        shreds: bool,
+    ) -> Result<R, Failure> {
+        self.step(move |tx| {
+            let key = Key::meta(R::NAME);
+            let before: R = tx.get(&key)?.unwrap_or_default();
             let mut row = before.clone();
             change(&mut row);
             if row != before {
-                tx.put(&Key::meta(R::NAME), &row);
+                tx.put(&key, &row);
+                if shreds {
+                    Job::reseal(tx, key.bucket())?;
+                }
             }
             Ok(before)
         })

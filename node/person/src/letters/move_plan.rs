@@ -13,9 +13,10 @@ use allod_app::{
 };
 use allod_messages::things::{ME, is_of_address};
 use allod_protocol::{
-    model::{codec::Coded, refusal::Code, time::Timestamp, value::Value},
+    model::{codec::Coded, path::Kind, refusal::Code, time::Timestamp, value::Value},
     step::{
         command::{self, FieldView, Input, SetItem},
+        job::Job,
         table::Key,
     },
 };
@@ -90,7 +91,7 @@ impl Plan {
     }
 
     pub async fn remove(api: &Api) -> Reply<()> {
-        api.change_row(|row: &mut Stored| row.0 = None).await.map(drop)
+        api.shred_in_row(|row: &mut Stored| row.0 = None).await
     }
 
     pub async fn save(&self, api: &Api) -> Reply<()> {
@@ -98,12 +99,19 @@ impl Plan {
         api.change_row(move |row: &mut Stored| *row = stored).await.map(drop)
     }
 
+    /// Stores it after some of an address was taken out.
+    pub async fn save_and_shred(&self, api: &Api) -> Reply<()> {
+        let stored = Stored(Some(self.clone()));
+        api.shred_in_row(move |row: &mut Stored| *row = stored).await
+    }
+
     /// Stores it together with the person's yes.
     pub async fn agree(self, api: &Api) -> Reply<()> {
         api.step(move |tx| {
             tx.put(&Key::meta(Stored::NAME), &Stored(Some(self)));
             tx.put(&Key::meta(Agreed::NAME), &Agreed(true));
-            Ok(())
+            // It may replace addresses that no later removal would find here.
+            Ok(Job::reseal(tx, Key::meta(Stored::NAME).bucket())?)
         })
         .await
     }
@@ -132,6 +140,7 @@ impl Plan {
     /// What a letter says. `earlier` is the former address of somebody who typed the new one before planning the move.
     pub fn correction(&self, earlier: Option<String>) -> Correction {
         let (mut new, mut former) = (self.new.clone(), self.former.clone());
+        former.retain(|_, text| !text.is_empty());
         if new.get("country") == former.get("country") {
             new.remove("country");
             former.remove("country");
@@ -202,9 +211,35 @@ pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
     Arc::clone(&api.kept::<Work>().turn).lock_owned().await
 }
 
+/// Empties the move's copies of the lines that the person removed from their own details, and returns the move. A
+/// pending one is then on hold, as after any other change. The caller holds the [`lock`].
+async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
+    let Some(before) = Plan::load(api).await? else { return Ok(None) };
+    let (mut plan, own) = (before.clone(), fields(api, ME).await?);
+    let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
+    for (line, text) in chain(&mut plan.former, new.into_iter().flatten()) {
+        if own.iter().all(|field| name(field) != line) {
+            text.clear();
+        }
+    }
+    if plan != before {
+        plan.save_and_shred(api).await?;
+    }
+    Ok(Some(plan))
+}
+
+/// Lets no removed line of the address live on in the move.
+pub async fn after_removal(api: &Api, kind: &Kind) -> Reply<()> {
+    if kind.as_str() != "contact" {
+        return Ok(());
+    }
+    let _turn = lock(api).await;
+    forget_removed(api).await.map(drop)
+}
+
 /// Changes the address if its day has come, and returns the move. The caller holds the [`lock`].
 pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
-    let mut stored = Plan::load(api).await?;
+    let mut stored = forget_removed(api).await?;
     let Some(plan) = stored.as_mut().filter(|plan| plan.progress == Progress::Pending) else { return Ok(stored) };
     let current = Current::read(api).await?;
     if current.lines != plan.new {

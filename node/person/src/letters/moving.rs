@@ -175,7 +175,8 @@ async fn cancel_move(api: Api, request: CancelMove) -> Reply<MoveJson> {
         return Err(LetterRefusal::MovedAlready {}.into());
     }
     withdraw(&api, &plan, |letter| !may_have_left(letter)).await?;
-    Plan { progress: Progress::Cancelled, new: AddressLines::new(), revised: api.now(), ..plan }.save(&api).await?;
+    let cancelled = Plan { progress: Progress::Cancelled, new: AddressLines::new(), revised: api.now(), ..plan };
+    cancelled.save_and_shred(&api).await?;
     shown(&api, &request.lang).await
 }
 
