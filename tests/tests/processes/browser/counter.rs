@@ -102,5 +102,13 @@ fn lend_on_one_screen(browser: &Browser) {
            .filter(one => !box(one).height || box(one).bottom > box('button.counts').top)",
     );
     assert_eq!(hidden_or_below, serde_json::json!([]));
+    let second_tap_lends = browser.run(
+        "const no = document.querySelector('#no'), box = no.getBoundingClientRect();
+         no.open = true;
+         const hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+         no.open = false;
+         return hit.matches('.counts')",
+    );
+    assert_eq!(second_tap_lends, false, "a double tap on the refusal must not lend");
     browser.follow("button.counts");
 }
