@@ -121,7 +121,7 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
 
     let today = on(&mut ana, "2031-02-06");
     today.begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
-    assert!(!today.lists("Perrin") && !today.lists("Belvoir") && !today.lists("more bill"));
+    assert!(!today.lists("Perrin") && !today.lists("Belvoir") && !today.lists("older bill"));
     assert!(!today.lists("price went up"));
 
     on(&mut ana, "2031-02-22").begins_with(&["Tilleul is due", "Salle Ourcq renews"]);
@@ -163,5 +163,5 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     ana.does(&format!("rights request Perrin access --to {} --yes", world.place().display()));
     let today = Today::of(&ana);
     let place = |words: &str| today.0.find(today.item(words));
-    assert!(place("Perrin") < place("One more bill"));
+    assert!(place("Perrin") < place("An older bill"));
 }
