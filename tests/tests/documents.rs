@@ -1,9 +1,10 @@
-//! Runs each page of the guide as a reader would, and compares what is printed with what the page shows.
+//! Runs each page of the reference as a reader would, and compares what is printed with what the page shows.
 //!
 //! Each page runs in an empty folder of its own. Comments in the page tell the runner what to prepare and what to wait
-//! for; `docs/guide/testing.md` lists them.
+//! for; `docs/reference/testing.md` lists them.
 
 mod documents {
+    mod illustrated;
     mod layers;
     mod platform;
 }
@@ -26,11 +27,11 @@ const PATIENCE_SECONDS: u64 = 60;
 const PAGES_AT_ONCE: usize = 8;
 
 #[test]
-fn each_page_of_the_guide_runs_and_prints_what_it_shows() {
+fn each_page_of_the_reference_runs_and_prints_what_it_shows() {
     if !["bash", "curl", "timeout"].into_iter().all(has_tool) {
         return;
     }
-    let pages = Vec::from_iter(pages().into_iter().map(|page| (steps(&read(&page)), page)));
+    let pages = Vec::from_iter(pages_in("docs/reference").into_iter().map(|page| (steps(&read(&page)), page)));
     let blocks = pages.iter().flat_map(|(steps, _)| steps).filter(|step| matches!(step, Step::Block { .. })).count();
     assert!(blocks >= 50, "only {blocks} blocks of commands were found");
     let waiting = Mutex::new(pages);
@@ -51,10 +52,12 @@ fn the_index_links_each_page_and_each_link_leads_to_a_file() {
     let (readme, index) = (root().join("README.md"), root().join("docs/guide/README.md"));
     assert!(links(&readme).contains(&index), "the README does not link the guide");
     let listed = links(&index);
-    for page in pages() {
-        assert!(page == index || listed.contains(&page), "the index does not link {}", page.display());
+    let pages = ["docs/guide/en", "docs/guide/fr", "docs/reference"].map(pages_in).concat();
+    for page in &pages {
+        let is_listed = listed.iter().any(|link| link.canonicalize().ok() == page.canonicalize().ok());
+        assert!(is_listed, "the index does not link {}", page.display());
     }
-    for page in pages().into_iter().chain([readme]) {
+    for page in pages.into_iter().chain([readme, index]).chain(pages_in("docs")) {
         for target in links(&page) {
             assert!(target.exists(), "{} links {}", page.display(), target.display());
         }
@@ -86,9 +89,13 @@ fn a_page_fails_if_a_command_ends_or_prints_otherwise_than_it_says() {
     assert!(!passes("<!-- wiat: true -->"));
 }
 
-fn pages() -> Vec<PathBuf> {
-    let folder = fs::read_dir(root().join("docs/guide")).expect("the guide is there");
-    folder.map(|page| page.expect("the guide's folder reads").path()).collect()
+fn files_in(folder: &str) -> Vec<PathBuf> {
+    let files = fs::read_dir(root().join(folder)).expect("the folder is there");
+    files.map(|file| file.expect("the folder reads").path()).collect()
+}
+
+fn pages_in(folder: &str) -> Vec<PathBuf> {
+    files_in(folder).into_iter().filter(|file| file.extension().is_some_and(|ending| ending == "md")).collect()
 }
 
 fn read(file: &Path) -> String {

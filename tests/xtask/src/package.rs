@@ -161,8 +161,8 @@ fn install_manual(program: &Path, usr: &Path) -> Done {
 fn install_files(usr: &Path) -> Done {
     SHIPPED.iter().try_for_each(|(from, to)| install(from, usr.join(to)))?;
     let documents = usr.join("share/doc/allod");
-    // The guide keeps its path, so that the README's links to it work.
-    for page in shell::files(&root().join("docs/guide"))? {
+    // The guide and the reference keep their paths, so that the links to them work.
+    for page in [shell::files(&root().join("docs/guide"))?, shell::files(&root().join("docs/reference"))?].concat() {
         install(&page, documents.join(page.strip_prefix(root())?))?;
     }
     let Licences { libdbus, font } = licences()?;
