@@ -22,7 +22,7 @@ const PATIENCE: Duration = Duration::from_secs(40);
 /// The width of the guide's pictures. It is just enough for the menu to stand at the side.
 const PICTURE_WIDTH: u64 = 1040;
 /// A screen up to this height is shown whole, so that a form keeps its button. Of a longer one, only the top is shown.
-const PICTURE_HEIGHT_MAX: u64 = 1700;
+const PICTURE_HEIGHT_MAX: u64 = 1850;
 const PICTURE_TOP_HEIGHT: u64 = 1260;
 /// The screen that the README shows.
 const README_SCREEN: &str = "household-today";

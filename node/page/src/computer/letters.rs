@@ -122,10 +122,10 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
     let view = load(&context, &id).await?;
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
-    // A mail has its own day and files, so the form hides those fields while one is chosen.
-    let (step, files) = match sent.some("reply") {
-        Some(reply) => (step_of(&id, &sent).reply(reply).on(""), Vec::new()),
-        None => (step_of(&id, &sent), files),
+    // A mail has its own day, so the form hides that field while one is chosen.
+    let step = match sent.some("reply") {
+        Some(reply) => step_of(&id, &sent).reply(reply).on(""),
+        None => step_of(&id, &sent),
     };
     let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
     filed.map_err(|error| context.refused(path(&id), &error))?;

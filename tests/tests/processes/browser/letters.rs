@@ -131,12 +131,13 @@ fn household_story(habits: u8) {
     browser.awaits("#todo h2", says("Your bank", "Votre banque"));
     browser.look("move-contracts");
 
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let Some(server) = MailServer::start(&[ANA, "clients@sfr.example"]) else { return };
     let subject = format!("{} {id}", says("Your request", "Votre demande"));
     let question = says("\nPlease send us proof of your identity.", "\nMerci de nous envoyer votre passeport.");
     server.put(ANA, "INBOX", &mail("clients@sfr.example", "pass", &subject, question));
     server.connect(&ana, ANA);
     see(&format!("/requests/{id}"), question.trim(), "request-replied");
+    assert_eq!(browser.run("return document.querySelector('#on').checkVisibility()"), false, "a mail has its own day");
     step("#replies a.button", says("Write your reply", "Écrivez votre réponse"), "reply-write");
     let passport = world.place().join(says("passport.pdf", "passeport.pdf"));
     std::fs::write(&passport, "%PDF").unwrap();
