@@ -162,7 +162,7 @@ def main(folder, installer, shops_program):
         wine("msiexec", "/i", newer(installer), "/qn")
         assert person.refused("status").exit == 3
         # Wine does not set UPGRADINGPRODUCTCODE, so there an update ends the start at login too.
-        assert "It's running now" in wine(program[1], "service", "install")
+        assert "It’s running now" in wine(program[1], "service", "install")
         wine("start", "/unix", str(entry))
         browser.go(opened())
         browser.fill("input[type=password]", PASSPHRASE)

@@ -122,7 +122,7 @@ fn the_screens_of_money_and_energy() {
         browser.look("today-quiet");
         for screen in ["insights", "contracts", "companies/Ondelle", "insights/energy"] {
             browser.go(&format!("/{screen}"));
-            browser.find("table");
+            browser.find(if screen == "contracts" { ".ledger" } else { "table" });
             browser.look(&screen.replace('/', "-"));
         }
     }

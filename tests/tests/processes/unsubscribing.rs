@@ -72,7 +72,7 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     bring(&world, &ana, &[belvoir(4)]);
     let today = read(&mut page, "/");
     assert!(today.contains("Belvoir is still emailing you") && today.contains("Object to its advertising"), "{today}");
-    assert!(read(&mut page, "/companies/Clairval").contains("to the website moved.example"));
+    assert!(read(&mut page, "/companies/Clairval").contains("contact the website moved.example"));
     page.submit("/companies/Clairval", "/companies/company%2Fclairval/unsubscribe", "hosts=other.example");
     assert!(
         read(&mut page, "/companies/Clairval").contains("Nothing was sent"),

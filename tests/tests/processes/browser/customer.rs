@@ -138,7 +138,7 @@ impl Story {
         browser.look("customer-invoice");
         browser.go(&self.home);
         browser.follow(".needs .button[href^='/gifts/']");
-        assert!(self.shows("2027/014") && self.shows("42.50"));
+        assert!(self.shows("2027/014") && self.shows(total));
         browser.look("invoice-given");
         browser.follow("button[value=yes]");
         assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
