@@ -6,6 +6,7 @@ use allod_core::finance::Books;
 
 use crate::{
     index::{self, with_index},
+    records::labels,
     server::{Api, Reply, internal},
 };
 
@@ -37,6 +38,8 @@ pub async fn books(api: &Api) -> Reply<Arc<Books>> {
 /// Brings the index and the books up to date ahead of their next use. A locked node has neither.
 pub async fn prepare(api: Api) {
     let _ = books(&api).await;
+    // A crash may have come between a removal and that of its label. Only the index can tell.
+    let _ = labels::forget_unused(&api, None).await;
 }
 
 /// Wipes the index. It waits for books that are being made, since those hold a part of it.

@@ -9,7 +9,7 @@ use allod_messages::{Lang, typed};
 use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
-        path::{FieldPath, Path, RecordPath},
+        path::{FieldPath, Kind, Path, RecordPath},
         refusal::Refusal,
         schema::Schema,
         value::{Scalar, Type, Value},
@@ -186,15 +186,23 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let kind = record_of(path.clone()).kind;
     let (removed, who) = api.run(command::Remove { path }).await?;
-    if let Some(after_removal) = api.host.hooks.after_removal {
-        after_removal(&api, &kind).await?;
+    // The removal is durable, so the answer must not say that it failed. What is left goes at the next unlocking.
+    if let Err(failure) = remove_traces(&api, &kind).await {
+        tracing::warn!(id = failure.id, "the traces of a removed record are removed later");
     }
-    labels::forget_unused(&api, Some(&kind)).await?;
     let backup_until = match api.host.hooks.backup_until {
         Some(backup_until) => backup_until(&api).await.map(Time),
         None => None,
     };
     Ok(RemovedJson { removed, told: told(who), backup_until })
+}
+
+/// Removes the files, labels and copies that only removed records of this kind needed.
+async fn remove_traces(api: &Api, kind: &Kind) -> Reply<()> {
+    if let Some(after_removal) = api.host.hooks.after_removal {
+        after_removal(api, kind).await?;
+    }
+    labels::forget_unused(api, Some(kind)).await
 }
 
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
