@@ -12,7 +12,7 @@ use crate::terminal::{
     arguments::{ListingArgs, Since},
     forms::name_things,
     notes::Notes,
-    screen::{json_or_show, print, say, translate},
+    screen::{json_or_show, note_more, print, say, translate},
 };
 
 commands! {
@@ -76,8 +76,10 @@ async fn breaches(session: &Session, args: ListingArgs<Action>) -> Done {
     if let Some(Action::Done { id }) = args.action {
         return session.order(CloseBreach { id }, "watching-done").await;
     }
-    let all = session.list(ListBreaches::new(), &args.page).answer_or("watching-none").await?;
-    all.iter().try_for_each(show)
+    let mut pages = session.list(ListBreaches::new(), &args.page);
+    pages.answer_or("watching-none").await?.iter().try_for_each(show)?;
+    note_more(pages.rest());
+    Ok(())
 }
 
 fn show(breach: &BreachJson) -> Done {

@@ -7,7 +7,13 @@ use clap::Subcommand;
 
 use crate::{
     files::absolute,
-    terminal::{Done, PagingArgs, Session, arguments::ActionArgs, notes::Notes, row::print_table, screen::say},
+    terminal::{
+        Done, PagingArgs, Session,
+        arguments::ActionArgs,
+        notes::Notes,
+        row::print_table,
+        screen::{note_more, say},
+    },
 };
 
 commands! {
@@ -42,7 +48,8 @@ async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let folders = session.list(ListFolders::new(), page).answer_or("collect-none").await?;
+    let mut pages = session.list(ListFolders::new(), page);
+    let folders = pages.answer_or("collect-none").await?;
     print_table(&folders, |one| {
         row! {
             "collect-folder" => one.folder,
@@ -62,5 +69,6 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             say(msg!(if is_given_up { "collect-again" } else { "collect-by-hand" }, file = &waiting.file))?;
         }
     }
+    note_more(pages.rest());
     Ok(())
 }

@@ -24,7 +24,7 @@ use crate::terminal::{
     forms::{say_with_try, typed_duration},
     notes::Notes,
     row::print_table,
-    screen::{notice, remark, translate},
+    screen::{note_more, notice, remark, translate},
 };
 
 commands! {
@@ -121,7 +121,8 @@ fn read_text(path: &Path) -> Done<Zeroizing<String>> {
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mailboxes = session.list(ListMailboxes::new(), page).answer_or("mailbox-none").await?;
+    let mut pages = session.list(ListMailboxes::new(), page);
+    let mailboxes = pages.answer_or("mailbox-none").await?;
     print_table(&mailboxes, |one| {
         row! {
             "mailbox-column-address" => one.mailbox,
@@ -133,5 +134,6 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
         say_with_try(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
     }
+    note_more(pages.rest());
     Ok(())
 }

@@ -10,7 +10,7 @@ use crate::{
         CliError, Consent, Done, PagingArgs, Row, Session,
         notes::Notes,
         row::print_table,
-        screen::{is_json, remark, say, translate},
+        screen::{is_json, note_more, remark, say, translate},
     },
 };
 
@@ -127,6 +127,7 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
     for (market, names) in &by_invitation {
         say(msg!("markets-by-invitation", peers = some_of(names), market = market.as_text()))?;
     }
+    note_more(pages.rest());
     Ok(())
 }
 

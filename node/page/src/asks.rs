@@ -283,7 +283,7 @@ async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult
 
 /// The first asks, and a link to all of them.
 pub fn needs(asks: &[AskJson]) -> Markup {
-    html! { (news::list(&ask_items(&asks[..asks.len().min(NEEDS_SHOWN)]))) (all_asks(asks)) }
+    html! { (news::list(&ask_items(asks)[..asks.len().min(NEEDS_SHOWN)])) (all_asks(asks)) }
 }
 
 pub fn all_asks(asks: &[AskJson]) -> Markup {
@@ -305,7 +305,7 @@ pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
             .cause(&ask.ask)
             .done_as("page-today-ignore")
     };
-    asks.iter().take(ITEMS_MAX).map(item).collect()
+    news::in_turns(asks, |ask| &ask.peer).into_iter().take(ITEMS_MAX).map(item).collect()
 }
 
 /// Returns a title such as "Trois Ponts asks for 5 things about you".

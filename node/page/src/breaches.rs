@@ -10,7 +10,7 @@ use crate::{
     domain::identity,
     framework::{
         FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go, mention_own, mentioned,
-        nothing_there, parts::*, take_back_path, time,
+        news::in_turns, nothing_there, parts::*, take_back_path, time,
     },
     rights::new::request_path,
 };
@@ -33,7 +33,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .cause(breach.at)
             .notice(title, "page-leak-see")
     };
-    Ok(all.iter().filter(|breach| !breach.done).map(item).collect())
+    Ok(in_turns(all.iter().filter(|breach| !breach.done), |breach| &breach.peer).into_iter().map(item).collect())
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {

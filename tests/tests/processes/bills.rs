@@ -17,7 +17,10 @@ use jiff::{
 };
 use serde_json::{Value, json};
 
-use crate::insights::{bring_statement, clock_at, enter};
+use crate::{
+    insights::{bring_statement, clock_at, enter},
+    today::Today,
+};
 
 const ANA: &str = "ana@post.example";
 pub const ACCOUNT: &str = "FR7630006000011234567890189";
@@ -61,6 +64,24 @@ fn today(node: &Node) -> Vec<String> {
     let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
     let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
     items.filter(|item| item.contains("href=\"/documents") && item.contains("id=\"item-")).map(text).collect()
+}
+
+#[test]
+fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
+    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let bill = |seller: &str, number: usize, due| {
+        let file = invoice(seller, &format!("N-{number}"), "480.00", [day(-20), day(due)], OTHER_ACCOUNT).factur_x();
+        mail(seller, &format!("{}.example", seller.to_lowercase()), "pass", &file)
+    };
+    let mut mails = Vec::from_iter((1..=4).map(|number| bill("Recouvrement", number, -10)));
+    mails.push(bill("Eauvive", 5, 1));
+    server.put_many(ANA, "INBOX", &mails);
+    server.connect(&ana, ANA);
+    ana.does("mail sync");
+    assert_eq!(ana.items("documents").len(), 5);
+    Today::of(&ana).item("auvive");
 }
 
 #[test]

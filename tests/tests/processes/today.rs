@@ -31,7 +31,7 @@ impl Today {
         self.0.split("id=\"item-").skip(1).any(|item| text(between(item, ">", "</h2>")).contains(words))
     }
 
-    fn item(&self, words: &str) -> &str {
+    pub fn item(&self, words: &str) -> &str {
         let found = self.items().into_iter().find(|item| text(item).contains(words));
         found.unwrap_or_else(|| panic!("{words} is not in sight: {}", text(&self.0)))
     }
@@ -164,4 +164,34 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     let today = Today::of(&ana);
     let place = |words: &str| today.0.find(today.item(words));
     assert!(place("Perrin") < place("An older bill"));
+}
+
+#[test]
+fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop, chemist) = (world.person("ana"), world.vendor("shop"), world.vendor("chemist"));
+    ana.does("set contact/me/name=Ana");
+    for company in [&shop, &chemist] {
+        pair(company, &ana);
+        ana.does(&format!("grant {} contact/me/name --purpose care --yes", company.name));
+        company.awaits("contact/me/name", "ana", "Ana");
+    }
+    let report = |company: &Node, total: usize| {
+        company.does(&format!("breach contact/me/name --text Report-{total} --yes"));
+        until("the report has arrived", 60, || ana.items("breaches").len() == total);
+    };
+    for total in 1..=7 {
+        report(if total == 4 { &chemist } else { &shop }, total);
+    }
+    for number in 0..20 {
+        shop.does(&format!("ask ana contact/me/detail_{number} --purpose care"));
+    }
+    until("the shop's asks have arrived", 60, || ana.items("asks").len() == 20);
+    chemist.does("ask ana contact/me/phone --purpose care");
+    until("the last ask has arrived", 60, || ana.items("asks").len() == 21);
+
+    let today = Today::of(&ana);
+    today.item("chemist has reported");
+    today.item("chemist asks");
+    assert!(ana.types("breaches --limit 1").good().stderr.contains("--after"));
 }

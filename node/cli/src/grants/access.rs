@@ -10,7 +10,7 @@ use crate::{
     terminal::{
         CliError, Done, PagingArgs, Session,
         forms::{name_thing, say_with_try},
-        screen::{is_json, lang, local_time, note, print, say, translate, with_try},
+        screen::{is_json, lang, local_time, note, note_more, print, say, translate, with_try},
     },
 };
 
@@ -30,7 +30,8 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 /// Prints a sentence for each peer that has the field, had it, or lends it to us.
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let path = &args.target;
-    let all = session.list(ShowAccess::new().path(path), &args.page).answer().await?;
+    let mut pages = session.list(ShowAccess::new().path(path), &args.page);
+    let all = pages.answer().await?;
     let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
     let reads_on =
         |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
@@ -54,6 +55,7 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     if all.is_empty() {
         warn_if_unknown(session, path).await;
     }
+    note_more(pages.rest());
     Ok(())
 }
 

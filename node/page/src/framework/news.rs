@@ -4,11 +4,12 @@
 //! `screens/news.rs`, or in `computer.rs` if a phone does not run it. A source derives its items from the current
 //! state each time, so an item goes when its cause does.
 
-use std::{cmp::Reverse, fmt::Display, time::Duration};
+use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, Pending, Typed};
 use allod_core::finance::days_between;
+use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use maud::{Markup, Render, html};
 use serde::de::DeserializeOwned;
@@ -81,6 +82,14 @@ pub(super) fn order(items: &mut [Item], today: Date) {
         let (deadline, cents) = item.stakes();
         (item.urgency(today), deadline.unwrap_or(Date::MAX), Reverse(cents), item.rank)
     });
+}
+
+/// Puts each sender's first before anybody's second, so that whoever sends many pushes nobody else out of sight.
+pub fn in_turns<'t, T>(all: impl IntoIterator<Item = &'t T>, sender: impl Fn(&T) -> &str) -> Vec<&'t T> {
+    let mut turns = HashMap::<&str, usize>::new();
+    let numbered =
+        all.into_iter().map(|one| (*turns.entry(sender(one)).and_modify(|turn| *turn += 1).or_default(), one));
+    numbered.sorted_by_key(|(turn, _)| *turn).map(|(_, one)| one).collect()
 }
 
 /// One item of Today.

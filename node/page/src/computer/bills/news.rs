@@ -1,6 +1,6 @@
 //! What Today says about bills: those that are due soon, those that just came, and those that wait.
 
-use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments};
+use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments, Text};
 use allod_client::ClientError;
 use allod_core::finance::days_between;
 use allod_messages::{bills::Worded, insights::figures::number};
@@ -8,7 +8,7 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use crate::framework::{Item, Rank, Reader, parts::*, time};
+use crate::framework::{Item, Rank, Reader, news::in_turns, parts::*, time};
 
 /// A bill is pressing from a week before its due day, so that one visit a week misses none, until two weeks after.
 /// From then on it is only counted.
@@ -24,8 +24,13 @@ const DUE: &str = "/documents?due=true";
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListDocuments::new().current(true)).await?;
     let locale = locale();
-    let bills = all.iter().map(|one| Worded::new(one, &locale)).sorted_by_key(|bill| bill.due_day());
-    let (sound, doubtful): (Vec<_>, Vec<_>) = bills.partition(|bill| bill.warnings.is_empty());
+    let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| bill.warnings.is_empty());
+    let sound =
+        sound.into_iter().map(|one| Worded::new(one, &locale)).sorted_by_key(|bill| bill.due_day()).collect_vec();
+    // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders share one turn.
+    doubtful.sort_by_key(|bill| &bill.received);
+    let doubtful = in_turns(doubtful, |bill| bill.sender.as_text());
+    let doubtful = doubtful.into_iter().map(|one| Worded::new(one, &locale)).collect_vec();
     let mut items = Vec::from_iter(summary(&sound, &doubtful));
     let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
     for bills in [&sound, &doubtful] {
