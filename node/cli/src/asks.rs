@@ -461,6 +461,9 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     consent.confirm(msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
+        if Consent::default().is_missing() {
+            return Err(CliError::usage("agent-longer-needs-terminal"));
+        }
         asking::require_yes(msg!("agent-longer-ask", ..facts)).await?;
     }
     let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);

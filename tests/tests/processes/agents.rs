@@ -9,7 +9,7 @@ use allod_tests::process::{
     Engine, Node, Running, World,
     control::{Response, answer, connect, request},
     http::Http,
-    terminal::at_terminal,
+    terminal::{self, at_terminal},
 };
 use serde_json::{Value, json};
 
@@ -134,7 +134,12 @@ fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
     let ask = max.ask(&[CITY, "contact/me/nickname"]);
     assert_eq!(max.read(CITY), "no_grant");
 
-    let mut answering = typed(&ana, &format!("answer {ask} --until 5h --yes")).unwrap();
+    let longer = format!("answer {ask} --until 5h --yes");
+    let mut piped = terminal::shell(&format!("echo y | {}", terminal::in_shell(&ana, &longer))).unwrap();
+    piped.prompt("Passphrase");
+    piped.type_in(&format!("{PASSPHRASE}\n"));
+    piped.line_with("confirm at a terminal");
+    let mut answering = typed(&ana, &longer).unwrap();
     let shown = answering.prompt("for more than an hour");
     assert!(["SecretCity", "“To find a", "goes to Calame"].iter().all(|part| shown.contains(part)), "{shown}");
     assert_eq!(max.read(CITY), "no_grant");
