@@ -52,8 +52,9 @@ pub fn with_hooks(hooks: Hooks) -> Hooks {
         #[cfg(not(target_arch = "wasm32"))]
         after_removal: Some(|api, kind| {
             Box::pin(async move {
-                allod_app::files::after_removal(api, kind).await?;
-                letters::move_plan::after_removal(api, kind).await
+                allod_app::files::after_removal(api, kind.as_ref()).await?;
+                insights::names::after_removal(api, kind.as_ref()).await?;
+                letters::move_plan::after_removal(api, kind.as_ref()).await
             })
         }),
         ..hooks

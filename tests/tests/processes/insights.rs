@@ -149,6 +149,12 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     back.types_with(&format!("restore {here}/copy --no-passphrase"), &camille.phrase).good();
     back.start();
     assert_eq!(names(&back), ["41 Clio", "17 Habitation"]);
+
+    let is_kept = || camille.types("export").good().said().contains("Clio");
+    camille.does(&format!("remove transaction/{} --yes", car["record"].as_str().unwrap()));
+    assert!(is_kept(), "other payments are left");
+    camille.does(&format!("import --undo {} --yes", camille.items("imports")[0]["import"].as_str().unwrap()));
+    assert!(!is_kept(), "a name goes with its payments");
 }
 
 #[test]

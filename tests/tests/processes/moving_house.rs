@@ -86,7 +86,7 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     assert!(!page.get("/").body.contains("Your address has changed"));
     assert_eq!(stage(&ana), "done");
     let perrin = page.get("/companies/Perrin").body;
-    has(&perrin, &[NEW, "given them your new address"]);
+    has(&perrin, &[NEW, "given it your new address"]);
     assert!(!perrin.contains(OLD) && !page.get("/data/contact/me").body.contains("may have an old one"));
     assert_eq!(ana.does("rights moving --undo Perrin")["stage"], "moved");
     has(&page.get("/companies/Perrin").body, &[OLD]);
@@ -148,6 +148,7 @@ fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     back.start();
     back.does("rights moving --told my-bank");
     assert_eq!([stage(&back), back.get(STREET)], ["restored", OLD]);
+    assert!(back.refused("rights request Perrin rectify address --yes").message.contains("on hold"));
     let mut page = page_of(&back);
     has(&page.get("/").body, &["Your move is on hold"]);
     page.submit("/move", "/move", "do=confirm");

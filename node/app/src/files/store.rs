@@ -174,8 +174,8 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
 }
 
 /// Removes the unnamed files at once, if a record of this kind may have named one.
-pub async fn after_removal(api: &Api, kind: &Kind) -> Reply<()> {
-    if may_name_file(kind) { remove_unnamed(api).await } else { Ok(()) }
+pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+    if kind.is_none_or(may_name_file) { remove_unnamed(api).await } else { Ok(()) }
 }
 
 /// Wakes [`keep_tidy`] after the node was unlocked.

@@ -40,9 +40,9 @@ use self::writing::hold_back;
 pub use self::{originals::is_no_bill, writing::Writing};
 use super::{health, mailed::Mailed};
 use crate::{
-    books, files,
+    books,
     peers::loans,
-    records::labels,
+    records::{labels, routes::remove_traces},
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{Whole, path, read_kind},
@@ -233,10 +233,9 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
         (all.import, all.next) = (page.import, page.next);
     }
-    labels::forget_unused(api, None).await?;
+    remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
     books::forget(api).await;
-    files::remove_unnamed(api).await?;
     tables::forget(api, import).await?;
     Ok(all.into())
 }

@@ -186,8 +186,8 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let kind = record_of(path.clone()).kind;
     let (removed, who) = api.run(command::Remove { path }).await?;
-    // The removal is durable, so the answer must not say that it failed. What is left goes at the next unlocking.
-    if let Err(failure) = remove_traces(&api, &kind).await {
+    // The removal is durable, so the answer must not say that it failed. A later cleanup takes what is left.
+    if let Err(failure) = remove_traces(&api, Some(kind)).await {
         tracing::warn!(id = failure.id, "the traces of a removed record are removed later");
     }
     let backup_until = match api.host.hooks.backup_until {
@@ -197,12 +197,12 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     Ok(RemovedJson { removed, told: told(who), backup_until })
 }
 
-/// Removes the files, labels and copies that only removed records of this kind needed.
-async fn remove_traces(api: &Api, kind: &Kind) -> Reply<()> {
+/// Removes the files, labels, names and copies that only removed records needed, of this kind or of any.
+pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
     if let Some(after_removal) = api.host.hooks.after_removal {
-        after_removal(api, kind).await?;
+        after_removal(api, &kind).await?;
     }
-    labels::forget_unused(api, Some(kind)).await
+    labels::forget_unused(api, kind.as_ref()).await
 }
 
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {

@@ -41,8 +41,8 @@ pub struct Hooks {
     pub describe_ask: Option<AskHook>,
     /// May refuse to grant the ask with this id. It runs if the request carried no passphrase.
     pub before_unproved_answer: Option<Hook<str>>,
-    /// Runs after a record or a field of this kind was removed.
-    pub after_removal: Option<Hook<Kind>>,
+    /// Runs after records or fields were removed, of this kind or of any.
+    pub after_removal: Option<Hook<Option<Kind>>>,
     /// Until when backups hold what is removed now.
     pub backup_until: Option<BackupHook>,
     /// Runs before the addresses of an invitation that the user entered are dialled.

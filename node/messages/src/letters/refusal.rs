@@ -17,6 +17,7 @@ allod_protocol::refusals! {
     MoveNeedsDay { } = "moving-needs-day", Usage;
     MoveOfCompany { } = "moving-of-company", Usage;
     MovedAlready { } = "moving-already", Conflict;
+    MoveOnHold { } = "moving-on-hold", Conflict;
     NoMove { } = "moving-none", Conflict;
     NotOnChecklist { who: Text } = "moving-not-listed", Usage;
     WhichContract { peer: Text, prices: Text } = "letter-which-contract", Usage;

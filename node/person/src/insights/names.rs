@@ -15,7 +15,7 @@ use allod_core::{
     finance::{Books, contracts::Contract, days_between},
 };
 use allod_formats::text::plain;
-use allod_protocol::model::value::Value;
+use allod_protocol::model::{path::Kind, value::Value};
 use itertools::Itertools;
 
 use crate::{
@@ -112,6 +112,29 @@ pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<
         remove(api, &one.record).await?;
     }
     Ok(place)
+}
+
+/// Removes the names whose payments are all gone. A name alone can tell what somebody paid for.
+pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+    if api.is_company() || kind.is_some_and(|kind| kind.as_str() != "transaction") {
+        return Ok(());
+    }
+    let _lock = lock(api).await;
+    let orphans = with_index(api, |index| {
+        let mut names = Vec::new();
+        index.each(KIND, &mut |row| {
+            if !row.is_given() && !row.text("payments").is_empty() {
+                names.push((format!("{KIND}/{}", row.id), row.text("payments").to_owned()));
+            }
+        });
+        let is_gone = |id: &str| index.text(&format!("transaction/{id}"), "amount").is_none();
+        names.retain(|(_, payments)| payments.split(' ').all(is_gone));
+        names
+    });
+    for (record, _) in orphans.await? {
+        remove(api, &record).await?;
+    }
+    Ok(())
 }
 
 /// The words of a bank's text, in small letters and without its references.

@@ -11,7 +11,10 @@ use allod_app::{
     records::sender::{fields, name, written},
     server::{Api, Reply, input::field_path, rows::Row},
 };
-use allod_messages::things::{ME, is_of_address};
+use allod_messages::{
+    letters::refusal::LetterRefusal,
+    things::{ME, is_of_address},
+};
 use allod_protocol::{
     model::{codec::Coded, path::Kind, refusal::Code, time::Timestamp, value::Value},
     step::{
@@ -130,6 +133,11 @@ impl Plan {
     /// The move that a letter about the address tells of, unless a later address has replaced it.
     pub async fn to_announce(api: &Api) -> Reply<Option<Self>> {
         let (plan, current) = (Self::load(api).await?, Current::read(api).await?);
+        if let Some(plan) = &plan
+            && plan.stage(api, &current).await?.is_on_hold()
+        {
+            return Err(LetterRefusal::MoveOnHold {}.into());
+        }
         Ok(plan.filter(|plan| match plan.progress {
             Progress::Pending => true,
             Progress::Moved | Progress::Done => plan.new == current.lines,
@@ -229,8 +237,8 @@ async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
 }
 
 /// Lets no removed line of the address live on in the move.
-pub async fn after_removal(api: &Api, kind: &Kind) -> Reply<()> {
-    if kind.as_str() != "contact" {
+pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+    if kind.is_some_and(|kind| kind.as_str() != "contact") {
         return Ok(());
     }
     let _turn = lock(api).await;
