@@ -174,6 +174,8 @@ json_structs! {
         replaced_by?: Option<String>,
         /// The person said that this switch has ended it, and the payments don't show otherwise.
         switched?: bool,
+        /// It is paid monthly, and was not paid since that switch was chosen. So one more payment is likely.
+        last_payment_ahead?: bool,
     }
 }
 

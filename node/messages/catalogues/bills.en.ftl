@@ -72,8 +72,8 @@ documents-debited = { $guesses ->
        *[other] It looks like it will be taken by direct debit, due on { $due }.
     }
 documents-open-debited = { $guesses ->
-        [0] The bill says it will be taken by direct debit.
-       *[other] It looks like it will be taken by direct debit.
+        [0] The bill says it’s collected by direct debit.
+       *[other] It looks like it’s collected by direct debit.
     }
 documents-was-debited = { $guesses ->
         [0] The bill says it was due to be taken by direct debit.
@@ -225,10 +225,10 @@ documents-week-pay = { $amount } for { $count ->
         [one] one bill
        *[other] { $count } bills
     }.
-documents-week-late = { $count ->
-        [one] One bill
+documents-week-late = This includes { $count ->
+        [one] one bill
        *[other] { $count } bills
-    } may be overdue.
+    } that may be overdue.
 documents-week-debited = { $amount } by direct debit.
 documents-week-check = { $count ->
         [one] One bill needs checking first, so it isn’t counted.

@@ -73,7 +73,7 @@ documents-debited = { $guesses ->
     }
 documents-open-debited = { $guesses ->
         [0] Elle annonce un prélèvement.
-       *[other] Il semble qu’elle sera prélevée.
+       *[other] Elle semble payable par prélèvement.
     }
 documents-was-debited = { $guesses ->
         [0] Elle annonçait un prélèvement.
@@ -225,9 +225,9 @@ documents-week-pay = { $amount } pour { $count ->
         [one] une facture
        *[other] { $count } factures
     }.
-documents-week-late = L’échéance est passée pour { $count ->
-        [one] une facture
-       *[other] { $count } factures
+documents-week-late = Ce total comprend { $count ->
+        [one] une facture échue
+       *[other] { $count } factures échues
     }.
 documents-week-debited = { $amount } par prélèvement.
 documents-week-check = { $count ->

@@ -84,6 +84,7 @@ wishes-estimated-few-days = Energy costs are estimates: your readings cover less
 wishes-estimated-coarse-readings = Daily readings were spread evenly across the day to estimate the cost.
 wishes-estimated-typed-usage = Energy costs are estimates, based on the yearly usage you entered, spread evenly over day and night.
 wishes-offer-current = This is your current deal.
+wishes-offer-previous = This was your deal before you switched.
 wishes-offer-same = It costs the same as your current deal.
 wishes-offer-saves = It saves you { $saves } compared with your current deal.
 wishes-offer-dearer = It costs { $saves } more than your current deal.

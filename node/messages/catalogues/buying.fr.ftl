@@ -84,6 +84,7 @@ wishes-estimated-few-days = Le coût de l’énergie est une estimation : vos re
 wishes-estimated-coarse-readings = Pour estimer le coût, les relevés journaliers ont été répartis également sur les heures.
 wishes-estimated-typed-usage = Le coût de l’énergie est une estimation, d’après la consommation annuelle que vous avez indiquée, répartie également sur toutes les heures.
 wishes-offer-current = C’est votre contrat actuel.
+wishes-offer-previous = C’était votre contrat avant le changement.
 wishes-offer-same = Elle coûte autant que votre contrat actuel.
 wishes-offer-saves = Elle fait économiser { $saves } par rapport à votre contrat actuel.
 wishes-offer-dearer = Elle coûte { $saves } de plus que votre contrat actuel.

@@ -202,7 +202,10 @@ page-register-mails = { $count } { $count ->
    *[other] emails
  } from { $sender }{ $bills ->
     [0] .
-    [one] , one about a bill or an order.
+    [one] { $count ->
+        [one] , about a bill or an order.
+       *[other] , one about a bill or an order.
+    }
    *[other] , { $bills } about bills or orders.
  }
 page-register-last = The latest was on { $day }.

@@ -202,7 +202,10 @@ page-register-mails = { $count } { $count ->
    *[other] e-mails
  } de l’expéditeur { $sender }{ $bills ->
     [0] .
-    [one] , dont un sur une facture ou une commande.
+    [one] { $count ->
+        [one] , sur une facture ou une commande.
+       *[other] , dont un sur une facture ou une commande.
+    }
    *[other] , dont { $bills } sur des factures ou des commandes.
  }
 page-register-last = Le dernier date du { $day }.

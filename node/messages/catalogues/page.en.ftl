@@ -543,6 +543,7 @@ page-end-title = Disconnect from { $peer }?
 page-end-takes = { $count ->
         [0] You aren’t lending anything to { $peer } at the moment.
         [one] You’ll take back the one detail { $peer } has. It must delete its copy.
+        [2] You’ll take back both details { $peer } has. It must delete its copies.
        *[other] You’ll take back all { $count } details { $peer } has. It must delete its copies.
     }
 page-end-silence = { $peer } won’t be able to ask you for anything unless you connect again.

@@ -34,6 +34,7 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
         cancelled: None,
         replaced_by: None,
         switched: false,
+        last_payment_ahead: false,
     }
 }
 

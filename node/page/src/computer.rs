@@ -142,7 +142,7 @@ impl Features for Computer {
                 },
                 Section::BelowNews => daily_backups::reminder(context).await,
                 Section::Uncomputed(selectors) => answers::not_computed(selectors),
-                Section::FollowUps(id) => letters::follow_ups(id, false),
+                Section::FollowUps(id) => letters::follow_ups(id, None),
                 Section::DataPlaces => places::data_places("/data"),
                 Section::AboveRecords => search::search_box(""),
                 Section::AboveFields { path, title, is_empty } => html! {

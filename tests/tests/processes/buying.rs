@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use crate::{
     insights::{bring_statement, clock_at, enter, read},
     routers::holds_in,
+    today::Today,
 };
 
 const NAME: &str = "contact/me/name";
@@ -117,6 +118,40 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     page.submit(&home, "/requests/notice", &format!("who={}&kind=energy&by=button", text(&old["company"])));
     let today = read(&mut page, "/");
     assert!(phrases.iter().all(|phrase| !today.contains(phrase)), "{today}");
+}
+
+#[test]
+fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_move() {
+    if !has_tool("faketime") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let mut ana = world.home("ana", "person");
+    ana.environment = clock_at("2031-01-06");
+    ana.start();
+    let paid = |month| format!("2030-{month:02}-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n");
+    bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
+    ana.does("set contact/me/name=Ana contact/me/country=FR");
+    ana.does("rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes");
+    let wish = text(&ana.does("intent add Power --category energy")["intent"]);
+    let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
+    let tariff = format!("{home}/tariff");
+    page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
+    ana.does(&format!("offer accept {} --yes", text(&offers(&ana, &wish, 1)[0]["offer"])));
+    assert!(!read(&mut page, "/move").contains("Lumen"), "it has not confirmed");
+    page.submit(&home, &format!("{home}/switch"), "stage=done");
+
+    Today::of(&ana).says("€79.00 expected in the next 7 days", 1);
+    assert!(read(&mut page, "/move").contains("You’ve switched to Lumen"));
+    page.submit("/move", "/move", "do=add&company=Lumen");
+    let checklist = read(&mut page, "/move");
+    assert!(checklist.contains("Lumen") && !checklist.contains("You’ve switched to Lumen"), "{checklist}");
+
+    bring_statement(&world, &ana, "2031-01-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n");
+    ana.stop();
+    ana.environment = clock_at("2031-02-06");
+    ana.start();
+    Today::of(&ana).says("expected in the next 7 days", 0);
 }
 
 #[test]

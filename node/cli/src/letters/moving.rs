@@ -108,7 +108,9 @@ fn checklist(view: &MoveJson) -> Vec<String> {
         lines.push(title);
         lines.extend((view.stage != MoveStage::Cancelled).then(|| format!("  {needs}")));
         for task in group {
-            let name = plain(&task.who.clone().unwrap_or_else(|| format!("{} [{}]", task.company, task.id)));
+            let handle = task.who.as_ref().unwrap_or(&task.id);
+            let name =
+                plain(&if *handle == task.company { handle.clone() } else { format!("{} [{handle}]", task.company) });
             let line = if is_planned { labelled(name, translate(moving::state(task, view.stage))) } else { name };
             lines.push(format!("  - {line}"));
             lines.extend(task.needs.iter().filter(|_| task.state.is_open()).map(|needs| format!("    {needs}")));

@@ -52,6 +52,11 @@ pub fn escalates(proceeding: &Proceeding) -> bool {
     clock(proceeding).escalation.is_some() && proceeding.last_posted(StepKind::Escalation).is_none()
 }
 
+/// Whether a complaint must wait until a reminder was sent, as it must for a contract.
+pub fn needs_reminder_first(proceeding: &Proceeding) -> bool {
+    proceeding.is_about_contract() && proceeding.last_posted(StepKind::Reminder).is_none()
+}
+
 /// Returns for how many days the clock was paused, and the start of the current pause, if any.
 fn pauses(proceeding: &Proceeding, today: Day) -> (i64, Option<Day>) {
     let (mut days, mut since) = (0, None);
@@ -174,11 +179,7 @@ pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<
         (what, Some(Waiting | Extended | Paused)) if what.is_letter() => {
             LetterRefusal::NotLate { id, peer: proceeding.who.clone() }
         }
-        (StepKind::Complaint, _)
-            if proceeding.is_about_contract() && proceeding.last_posted(StepKind::Reminder).is_none() =>
-        {
-            LetterRefusal::RemindFirst { id }
-        }
+        (StepKind::Complaint, _) if needs_reminder_first(proceeding) => LetterRefusal::RemindFirst { id },
         (StepKind::Paused, _) if !clock(proceeding).pauses => LetterRefusal::NoPause { id },
         (StepKind::Paused, _) if paused_since.is_some() || proceeding.answer().is_some() || step.on > standing.due => {
             LetterRefusal::NotRunning { id }

@@ -70,6 +70,7 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
         None => Messages::of(lang).text("letter-ends-unknown"),
         Some(day) if *state == RequestState::Draft => say(view, lang, "letter-ends-if-today", day),
         Some(day) if proceeding.said_end().is_some() => say(view, lang, "letter-ends-said", day),
+        Some(day) if day < view.standing.today => say(view, lang, "letter-ended-likely", day),
         Some(day) => say(view, lang, "letter-ends-likely", day),
     })
 }

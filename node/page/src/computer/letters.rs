@@ -145,15 +145,18 @@ async fn kept_file(context: PageContext, id: String) -> PageResult {
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
 
-/// Links to a reminder and to a complaint.
-pub fn follow_ups(id: &str, complaint_first: bool) -> Markup {
+/// Links to a reminder and to a complaint. A request that went over Allod has no `letter`.
+pub fn follow_ups(id: &str, letter: Option<&LetterJson>) -> Markup {
+    let complaint_first = letter.is_some_and(|view| view.standing.next == NextStep::Complain);
     html! {
         div.actions {
             a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } {
                 (say("letter-do-remind"))
             }
-            a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } {
-                (say("letter-do-complain"))
+            @if !letter.is_some_and(|view| standing::needs_reminder_first(&view.proceeding)) {
+                a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } {
+                    (say("letter-do-complain"))
+                }
             }
         }
     }
@@ -169,7 +172,11 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due).render());
     let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
     let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
-    let today = if proceeding.has_unfiled_reply() { "letter-reply-today" } else { "page-request-today" };
+    let today = match (has_reply, proceeding.has_unfiled_reply()) {
+        (true, _) => "letter-reply-today",
+        (false, true) => "letter-replied-today",
+        (false, false) => "page-request-today",
+    };
     let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
@@ -214,7 +221,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         @if standing.next == NextStep::Send {
             (action_to(letter_path(view, proceeding.newest()), worded("letter-read")))
         } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
-            (follow_ups(&proceeding.request, standing.next == NextStep::Complain))
+            (follow_ups(&proceeding.request, Some(view)))
         }
         @if standing.next != NextStep::Nothing && standing.next != NextStep::Send {
             div.actions {

@@ -1,11 +1,12 @@
 //! The one screen for moving house, which is a form until the move is planned and then its checklist.
 
 use allod_api::{
-    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ContractJson, FURTHER_LINES, ListContracts, MAIN_LINES,
-    MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove,
-    ShowMove, Text, TickMove, address_line, addressee,
+    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ChoiceState, ContractJson, FURTHER_LINES, ListContracts,
+    ListWishes, MAIN_LINES, MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany,
+    PeerJson, PlanMove, ShowMove, SwitchStage, Text, TickMove, address_line, addressee,
 };
 use allod_client::ClientError;
+use allod_formats::payee::key;
 use allod_messages::{
     letters::moving,
     rights::{correct_path, path},
@@ -109,7 +110,7 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
     let (stage, followers) = (view.stage, followers(context, &view).await?);
     let contracts = context.items_if_any(ListContracts::new()).await?;
-    let current = address_line(&view.current);
+    let (current, new_suppliers) = (address_line(&view.current), new_suppliers(context, &view).await?);
     context.screen(Tab::Today, "moving-title").show(html! {
         div.top {
             h1 { (moving::title(&view, lang())) }
@@ -143,9 +144,11 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
             (paragraph(moving::effect(&view, lang())))
             (changes(context, &view, sent))
             (followers)
+            (new_suppliers)
             (checklist(context, &view, &contracts, sent))
         } @else {
             (followers)
+            (new_suppliers)
             (checklist(context, &view, &contracts, sent))
             (changes(context, &view, sent))
         }
@@ -242,6 +245,31 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
     })
 }
 
+/// Offers to add the companies that the person has switched to, which no payment may show yet.
+async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup, PageError> {
+    if !matches!(view.stage, MoveStage::Waiting | MoveStage::Moved) {
+        return Ok(html! {});
+    }
+    let mut wishes = context.items(ListWishes::new()).await?;
+    wishes.retain(|wish| {
+        let is_confirmed = |stage| matches!(stage, SwitchStage::Confirmed | SwitchStage::Done);
+        wish.switch.as_ref().is_some_and(|one| one.replaces.is_some() && one.stage.known().is_some_and(is_confirmed))
+    });
+    // A seller that runs Allod is connected, and is on the list if it has the address.
+    let typed = wishes.iter().filter_map(|wish| wish.chosen()).filter(|choice| choice.state == ChoiceState::Noted);
+    let is_listed = |name: &str| view.items.iter().any(|task| key(&task.company) == key(name));
+    Ok(html! {
+        @for choice in typed.filter(|choice| !is_listed(&choice.from)) {
+            (context.part_form(PATH, html! {
+                (hidden_field("do", "add"))
+                (hidden_field("company", &choice.from))
+                (paragraph(say_about("moving-new-supplier", &choice.from)))
+                (second_submit("moving-add-do"))
+            }))
+        }
+    })
+}
+
 fn checklist(context: &PageContext, view: &MoveJson, contracts: &[ContractJson], sent: &FormData) -> Markup {
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
@@ -309,6 +337,9 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: b
         @if is_former && task.state.is_open() { (paragraph("moving-switched")) }
         @if task.state != State::Untold { (paragraph(moving::state(task, view.stage))) }
         @else if let Some(needs) = &task.needs { p { (needs) } }
+        @if task.role == MoveRole::Landlord && task.who.is_some() && view.stage != MoveStage::Cancelled {
+            (link_line(request_path(&task.id, "cancel"), with_unseen("moving-give-notice", name)))
+        }
         (context.actions_form(PATH, html! {
             (hidden_field("who", &task.id))
             @if let Some((link, text)) = action(view, task) { (second_button_to(link, with_unseen(text, name))) }

@@ -1,6 +1,6 @@
 //! The "My data" screens: the list of kinds, and each record with its holders and sources.
 
-use allod_api::{FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url};
+use allod_api::{FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url, YEARLY_KWH};
 use allod_messages::{
     insights::figures::day_title,
     letter_format::long_date,
@@ -169,6 +169,9 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
     const LESSER: [&str; 2] = ["organisation", "item"];
     /// These name a record only where its id can't.
     const LAST: [&str; 8] = ["number", "file_name", "of", "copy_of", "value", "from", "date", "at"];
+    if YEARLY_KWH.rsplit_once('/').is_some_and(|(energy, _)| energy == record) {
+        return kind_label(&locale(), "consumption");
+    }
     let (kind, id, _) = parts(record);
     let first = |names: &[&str]| names.iter().map(|name| value_of(name)).find(|name| !name.is_empty());
     let person = format!("{} {}", value_of("given_name"), value_of("family_name")).trim().to_owned();

@@ -235,9 +235,10 @@ pub async fn mark_replaced(api: &Api, books: &Books, mut described: Vec<Contract
         let Some(json) = described.iter_mut().find(|json| Some(json.record.as_str()) == last) else { continue };
         // A payment for a quarter or longer is a renewal, and never a final bill.
         let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
-        let is_still_paid = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added))) > allowed;
+        let paid_after_days = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added)));
         json.replaced_by = Some(wish.id.long());
-        json.switched = switch.stage() == SwitchStage::Done && !is_still_paid;
+        json.switched = switch.stage() == SwitchStage::Done && paid_after_days <= allowed;
+        json.last_payment_ahead = json.switched && json.months == 1 && paid_after_days <= 0;
     }
     Ok(described)
 }

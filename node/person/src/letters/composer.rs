@@ -124,6 +124,7 @@ impl<'c> Composer<'c> {
             Some(StepKind::Refused) => "refused",
             Some(_) => "partly",
             None if standing.by_law => "late",
+            None if proceeding.has_unfiled_reply() => "unconfirmed",
             None => "unanswered",
         };
         let story = ["asked", "received", "extended", trouble, "reminded", "escalated"].into_iter();

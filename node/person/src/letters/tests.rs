@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use allod_api::{
     ContractKind, ContractNotice, Day,
     Law::{self, California, Eu, Fr, Uk},
-    LetterMove, LetterStep, Mailing, MailingOutcome, Medium, MoveRole, Proceeding, RequestState,
+    LetterMove, LetterReply, LetterStep, Mailing, MailingOutcome, Medium, MoveRole, Proceeding, ReplyKind,
+    RequestState,
     RightWord::{self, Access, Cancel, Object, Restrict, Undo},
     StepKind, Who,
 };
@@ -208,6 +209,19 @@ fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
     for country in ["France", "Deutschland", "UK", "USA", ""] {
         assert!(!public_bodies(country, Lang::French).is_empty());
     }
+}
+
+#[test]
+fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
+    let reminder = |replies| {
+        let request = Proceeding { replies, ..sent(Fr, Cancel, "2027-01-04") };
+        let (sender, company) = (Sender::default(), Who::default());
+        let composer = Composer::new(&request, &sender, &company, day("2027-03-01"));
+        composer.follow_up(StepKind::Reminder, "", true, false).letter.unwrap().text()
+    };
+    assert!(reminder(Vec::new()).contains("I have not received one"));
+    let reply = LetterReply { reply: "one".to_owned(), kind: ReplyKind::Reply, ..LetterReply::default() };
+    assert!(reminder(vec![reply]).contains("I have not had your confirmation"));
 }
 
 fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {

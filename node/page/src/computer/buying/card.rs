@@ -1,7 +1,8 @@
 //! One offer in the comparison. All cards of a screen have the same rows, so that these stand side by side.
 
 use allod_api::{
-    CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, TariffJson, Url, WishJson,
+    CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, SwitchJson, SwitchStage,
+    TariffJson, Url, WishJson,
 };
 use allod_formats::{offer::facts, time_text::parse_duration};
 use allod_messages::{buying, things};
@@ -46,7 +47,7 @@ pub fn card(
                 @if offer.name != offer.from && offer.name != seller(offer) { p { (quoted(&offer.name)) } }
             }
             div.tight {
-                (price(offer, is_lowest))
+                (price(offer, is_lowest, wish.switch.as_ref()))
                 @if offer.is_against_terms() && !wish.has_chosen(offer) { (late_line("wishes-page-against-terms")) }
             }
             dl {
@@ -78,7 +79,8 @@ pub fn card(
 }
 
 /// The first year's price, and how it compares.
-pub fn price(offer: &ComparedJson, is_lowest: bool) -> Markup {
+pub fn price(offer: &ComparedJson, is_lowest: bool, switch: Option<&SwitchJson>) -> Markup {
+    let has_switched = switch.is_some_and(|switch| switch.stage == SwitchStage::Done);
     html! {
         @if let Some(price) = &offer.price {
             p.first {
@@ -97,7 +99,7 @@ pub fn price(offer: &ComparedJson, is_lowest: bool) -> Markup {
         }
         @if !offer.eligible { (late_line("wishes-page-not-eligible")) }
         @if offer.current {
-            (bold_line("wishes-offer-current"))
+            (bold_line(if has_switched { "wishes-offer-previous" } else { "wishes-offer-current" }))
         } @else if let Some(saving) = buying::saving(&locale(), offer) {
             p { (saving) }
         }

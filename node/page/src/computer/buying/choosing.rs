@@ -58,7 +58,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
         div.top data-still {
             h1 { (title) }
             @if offer.name != offer.from { p.lead { (quoted(&offer.name)) } }
-            div.tight { (price(offer, false)) }
+            div.tight { (price(offer, false, None)) }
             div.soft { (origin(offer)) }
         }
         @if !preview.values.is_empty() { (lent(&preview)) }

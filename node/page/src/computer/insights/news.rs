@@ -30,8 +30,8 @@ use crate::{
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
 const RENEWS_DAYS: i64 = 45;
-/// A higher price is news for this many days, so that a monthly statement still brings it in time.
-const DEARER_DAYS: i64 = 35;
+/// A higher price is news for this many days, so that a first import or a quarterly statement still brings it.
+const DEARER_DAYS: i64 = 92;
 /// After this many days without a payment, Today asks for a newer statement.
 const STALE_DAYS: i64 = 14;
 /// A monthly payment is still expected after this many that no statement covers.
@@ -108,8 +108,9 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
 /// The rent is due also while last month's is in no statement yet.
 fn is_paid_this_week(contract: &ContractJson) -> bool {
     let week = locale().day_ahead(0)..=locale().day_ahead(7);
-    let unseen = if contract.months == 1 { UNSEEN_MONTHS } else { 0 };
-    contract.is_running() && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
+    let unseen = if contract.months == 1 && !contract.switched { UNSEEN_MONTHS } else { 0 };
+    let is_paid_again = contract.is_running() || contract.last_payment_ahead && contract.cancelled.is_none();
+    is_paid_again && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {

@@ -76,7 +76,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let title = msg!("letter-drafts", count = unsent.len());
         Item::new(Rank::Waits, title, "/requests", html! { (some_names(&unsent)) "." }).cause(unsent.iter().join(" "))
     });
-    let item = |request: &RequestJson, has_mail: bool| {
+    // `mail` says what is known of an email that may be the answer.
+    let item = |request: &RequestJson, mail: Option<&'static str>| {
         let next = request.next.as_ref()?;
         let (on, letter) = (next.on.known()?, request.letter.as_ref());
         let is_late = letter.map_or(on < now, LetterJson::is_time);
@@ -94,11 +95,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
             return Some(item.notice(title, "letter-next-send"));
         }
-        let line = letter
+        let advice = letter
             .filter(|_| is_late || next.what != NextStep::Remind)
             .and_then(|letter| wording::advice(letter, lang()));
-        let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
-        let line = line.unwrap_or_else(|| say_text(silence));
+        let line = match (mail.filter(|_| next.what == NextStep::Remind), advice) {
+            (None, None) => say_text("page-notice-no-answer"),
+            (mail, advice) => mail.map(say_text).into_iter().chain(advice).join(" "),
+        };
         let item = Item::new(rank, title.render(), link, line.render()).cause(&next.what);
         // A day that a company has missed is no deadline of the user's.
         let due = letter.map_or_else(|| locale().local_date(on), |letter| Some(letter.standing.next_on.date()));
@@ -117,8 +120,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     };
     let news = |request: &RequestJson| {
         let reply = request.letter.as_ref().and_then(reply_news);
-        let has_mail = reply.is_some() || request.letter.iter().any(|view| view.proceeding.has_unfiled_reply());
-        let own = item(request, has_mail).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        let is_replied_to = request.letter.iter().any(|view| view.proceeding.has_unfiled_reply());
+        let mail =
+            if reply.is_some() { Some("letter-news-unfiled") } else { is_replied_to.then_some("letter-news-replied") };
+        let own = item(request, mail).filter(|_| unsent.len() < 2 || !is_unsent(request));
         let lost = request.letter.as_ref().and_then(lost_reply_news);
         // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
         [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply, lost]
