@@ -76,6 +76,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(customers::roster::follow(api.clone()));
     tokio::spawn(selling::background::keep_selling(api.clone()));
     tokio::spawn(markets::ours::keep_up(api.clone()));
+    tokio::spawn(allod_company::codes::follow_limits(api.clone()));
     tokio::spawn(allod_daemon::ways::keep_announcing(Arc::clone(api.node())));
     tokio::spawn(assistants::summary::sweep(api.clone()));
     assistants::sockets::start(api.clone());

@@ -9,6 +9,8 @@ operations! {
         ask: Option<PlannedAskJson>,
         /// Up to eight multiaddrs of a name or a load balancer in front of the company, to be named instead of its own.
         front: Vec<String>,
+        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a `link`.
+        app: Option<String>,
     } -> CodeJson;
 
     /// The counter codes that are not withdrawn, newest first.
@@ -41,12 +43,14 @@ json_structs! {
     /// A counter code.
     pub struct CodeJson {
         id: String,
-        /// The text, which is also what the QR code holds. It has no secret, and works until it is withdrawn.
+        /// The text, which the QR code holds unless there is a `link`. It has no secret, and works until it is withdrawn.
         code: String,
+        /// `APP#CODE`, which a phone's camera opens. Allod reads it like the text.
+        link?: Option<String>,
         made: Time,
         /// Where its scanner calls.
         addresses: Vec<String>,
-        /// The markets that it names and that are still ours.
+        /// The markets that it names and that are still ours. Without one, no phone can use it.
         markets?: Vec<String>,
         /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of its addresses and
         /// markets that are still ours can be called, by their form. Nothing was tried.
@@ -66,5 +70,19 @@ json_structs! {
     /// A counter code that was withdrawn.
     pub struct WithdrawnCodeJson {
         id: String,
+    }
+}
+
+impl CodeJson {
+    /// What its QR code holds.
+    #[must_use]
+    pub fn drawn(&self) -> &String {
+        self.link.as_ref().unwrap_or(&self.code)
+    }
+
+    /// Where its link leads.
+    #[must_use]
+    pub fn app(&self) -> Option<&str> {
+        self.link.as_deref()?.split('#').next()
     }
 }

@@ -28,6 +28,8 @@ operations! {
         customer: Option<String>,
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,
+        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a `link`.
+        app: Option<String>,
     } -> InvitedJson;
 
     /// Recent invitations, without their secrets.
@@ -115,8 +117,10 @@ json_structs! {
     pub struct InvitedJson {
         /// Its pairing's id.
         id: String,
-        /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
+        /// The text, which the QR code holds unless there is a `link`. Whoever has it can try to pair, once.
         invitation: String,
+        /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text.
+        link?: Option<String>,
         expires: Time,
     }
 

@@ -1,5 +1,6 @@
 //! Invitations, and the pairing of two nodes.
 
+pub mod links;
 mod retries;
 pub mod retrying;
 pub mod routes;

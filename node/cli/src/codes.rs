@@ -43,6 +43,8 @@ enum Action {
         request: Box<RequestArgs>,
         #[arg(long, value_name = "MULTIADDR")]
         front: Vec<String>,
+        #[arg(long, value_name = "URL")]
+        app: Option<String>,
     },
     Show {
         code: String,
@@ -59,14 +61,16 @@ async fn code(session: &Session, args: CodeArgs) -> Done {
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
     let answer = match &args.action {
-        Some(Action::Add { request, front }) => session.json(AddCode::new().ask(request.json()?).front(front)).await?,
+        Some(Action::Add { request, front, app }) => {
+            session.json(AddCode::new().ask(request.json()?).front(front).app(app.clone())).await?
+        }
         Some(Action::Show { code }) => named(session, Some(code)).await?,
         Some(Action::Remove { code }) => return session.order(RemoveCode::new(code), "code-removed").await,
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
         None => return session.list(ListCodes::new(), &args.page).show("code-none", row).await,
     };
     let code: CodeJson = answers::read(&answer)?;
-    let text = safe_text(&code.code);
+    let text = safe_text(code.drawn());
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     end_if_json(&answer)?;
     if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
@@ -74,7 +78,8 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     }
     let (how, reach) = (translate(msg!("code-how", id = &code.id)), translate(format!("code-reach-{}", code.reach)));
     let risk = code.risk.as_ref().map(|risk| translate(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
-    pictures.show(format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
+    let phones = if code.markets.is_empty() { translate("code-no-phones") + "\n" } else { String::new() };
+    pictures.show(format!("{text}\n\n{how}\n{reach}\n{risk}{phones}"), "code-too-small")
 }
 
 /// The code whose id begins like this, or else the only one.

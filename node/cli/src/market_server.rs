@@ -16,6 +16,7 @@ use allod_platform::{
 };
 use allod_protocol::model::{
     address::is_domain,
+    limits::MARKET_SCALE_MAX,
     market::{Area, Category, IntentId, MarketUrl},
     refusal::Code,
 };
@@ -60,6 +61,9 @@ pub struct Serve {
     round: String,
     #[arg(long, value_name = "MIB", default_value_t = 16_384, value_parser = clap::value_parser!(u32).range(1..))]
     size: u32,
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(MARKET_SCALE_MAX)))]
+    scale: u32,
     #[arg(long, value_name = "MULTIADDR")]
     gossip: Option<String>,
     #[arg(long, value_delimiter = ',')]
@@ -106,6 +110,7 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         listen: args.listen,
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
+        scale: args.scale,
         carried: Carried {
             countries: args.country.iter().map(country).try_collect()?,
             categories: args.category.iter().map(category).try_collect()?,

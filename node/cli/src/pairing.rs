@@ -45,7 +45,7 @@ use crate::{
 
 commands! {
     Invite(InviteArgs) => invite,
-        Notes::keys(r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+        Notes::keys(r#"{"invitation","link"?,"expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
     Accept(AcceptArgs) => accept,
         Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
     Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
@@ -63,6 +63,8 @@ pub struct InviteArgs {
     account: Option<String>,
     #[arg(long, value_name = "NUMBER")]
     customer: Option<String>,
+    #[arg(long, value_name = "URL")]
+    app: Option<String>,
     #[command(flatten)]
     request: RequestArgs,
     #[command(flatten)]
@@ -113,8 +115,13 @@ impl RequestArgs {
 
 async fn invite(session: &Session, args: InviteArgs) -> Done {
     let expires_s = typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
-    let request =
-        Invite { expires_s, account: args.account.clone(), customer: args.customer.clone(), ask: args.request.json()? };
+    let request = Invite {
+        expires_s,
+        account: args.account.clone(),
+        customer: args.customer.clone(),
+        ask: args.request.json()?,
+        app: args.app.clone(),
+    };
     let consent = args.consent.required_by_node(session).await?;
     // The status tells from where an invitation can be used. Only a reader is told that.
     let status = if consent.has_reader() { Some(session.call(ShowStatus::new()).await?) } else { None };
@@ -171,20 +178,26 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
 #[derive(Serialize)]
 struct ShownInvitationJson<'a> {
     invitation: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    link: Option<&'a str>,
     expires: Time,
 }
 
 fn show_invitation(args: &InviteArgs, answer: &InvitedJson, for_here: bool, reach: Option<NodeReach>) -> Done {
-    let text = safe_text(&answer.invitation);
+    let (invitation, link) = (answer.invitation.as_str(), answer.link.as_deref());
+    let text = safe_text(answer.link.as_ref().unwrap_or(&answer.invitation));
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if is_json() {
-        return print_json(&ShownInvitationJson { invitation: &text, expires: answer.expires });
+        return print_json(&ShownInvitationJson { invitation, link, expires: answer.expires });
     }
     let how = translate(msg!("invite-how", expires = answer.expires));
     let mut said = format!("{text}\n\n{how}\n");
     let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
     for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
         said.extend([&translate(id), "\n"]);
+    }
+    if link.is_some() && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
+        said.extend([&translate("code-no-phones"), "\n"]);
     }
     pictures.show(said, "invite-too-small")
 }

@@ -1,21 +1,34 @@
-//! Routes under `/v1/codes`, which make, list and withdraw counter codes.
+//! Routes under `/v1/codes`, which make, list and withdraw counter codes, and the task that sets the counter's rate.
+
+use std::time::Duration;
 
 use allod_api::{
     AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, Time, WithdrawnCodeJson, to_texts,
 };
 use allod_app::{
-    pairing::routes::read_planned_ask,
+    markets::ours,
+    pairing::{
+        links::{link, read_app},
+        routes::read_planned_ask,
+    },
     server::{Api, Reply, Routes},
 };
 use allod_daemon::{HasNode, ways};
 use allod_home::config::announced;
 use allod_network::{any_public, only_here};
 use allod_protocol::{
-    model::address::{any_is_open_to_all, by_place},
-    peer::pairing::code,
+    model::{
+        address::{any_is_open_to_all, by_place},
+        limits::BOXES_A_DAY,
+    },
+    peer::pairing::{code, counter::BoxesADay},
     step::command::{self, CodeAt, CodeView},
 };
 use allod_store::postgres::Member;
+use futures::future::join_all;
+
+/// How often the markets are asked for their limits, so that an operator's change soon counts.
+const LIMITS_READ_EVERY: Duration = Duration::from_secs(600);
 
 pub fn routes() -> Routes {
     routes!("codes", [add_code, codes, remove_code])
@@ -30,7 +43,10 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
     let is_named = |member: &&Member| !code.is_front && code.addresses.iter().any(|one| gives_out(member, one));
     let named = Vec::from_iter(members.iter().filter(is_named));
     let reach = match &Vec::from_iter(code.addresses.iter().filter(|address| is_ours(address)).cloned())[..] {
-        ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => CodeReach::Market,
+        ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => {
+            // A computer ignores the box beside a public address, even if that is no longer ours.
+            if any_is_open_to_all(&code.addresses) { CodeReach::Nowhere } else { CodeReach::Market }
+        }
         [] => CodeReach::Nowhere,
         ours if any_public(ours) => CodeReach::Internet,
         ours if only_here(ours) => CodeReach::Computer,
@@ -50,6 +66,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         front: code.is_front,
         shards: named.iter().map(|member| member.row.shard).collect(),
         risk: risk.map(Into::into),
+        link: link(code.app.as_deref(), &code.text),
         code: code.text,
         made: Time(code.made),
         addresses: code.addresses,
@@ -61,9 +78,10 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
 
 pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     let ask = request.ask.map(read_planned_ask).transpose()?;
+    let app = request.app.as_deref().map(read_app).transpose()?;
     let members = api.node().shards_with_addresses()?;
     let at = code_at(&request.front, members.clone())?;
-    Ok(described(api.output(command::AddCode { ask, at }).await?, &members))
+    Ok(described(api.output(command::AddCode { ask, at, app }).await?, &members))
 }
 
 fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
@@ -83,4 +101,31 @@ pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
 
 pub async fn remove_code(api: Api, RemoveCode { id: code }: RemoveCode) -> Reply<WithdrawnCodeJson> {
     Ok(WithdrawnCodeJson { id: api.output(code::RemoveCode { code }).await?.long() })
+}
+
+/// Lets the counter take as many customers as all of the company's markets have boxes for, until the node stops.
+pub async fn follow_limits(api: Api) {
+    let mut changes = ours::changes(&api);
+    let following = async {
+        while api.is_company() {
+            changes.mark_unchanged();
+            tokio::select! {
+                _ = async { tokio::join!(read_limits(&api), tokio::time::sleep(LIMITS_READ_EVERY)) } => {}
+                _ = changes.changed() => {}
+            }
+        }
+    };
+    api.until_stopped(following).await;
+}
+
+/// A market that does not answer counts as an ordinary one.
+async fn read_limits(api: &Api) -> Reply<()> {
+    let asked = ours::clients(api).await?.into_iter().map(|(_, client)| async move {
+        let about = client.about_within(ours::WAIT_MAX).await.ok();
+        about.and_then(|about| about.limits.get("boxes_a_day").copied()).unwrap_or(BOXES_A_DAY)
+    });
+    match join_all(asked).await.into_iter().min() {
+        Some(fewest) => api.output(BoxesADay(fewest)).await,
+        None => Ok(()),
+    }
 }

@@ -4,7 +4,7 @@
 extern crate allod_app;
 
 mod ask_everybody;
-mod codes;
+pub mod codes;
 mod customer_list;
 pub mod customers;
 mod feed_query;

@@ -191,6 +191,7 @@ allod_protocol::refusals! {
     CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
 
     // Choosing and calling a market.
+    BadApp { } = "node-bad-app", Usage;
     BadMarket { } = "node-markets-bad-address", Usage;
     /// It has no facts, since a proxy's address may hold a password.
     BadProxy { } = "node-markets-bad-proxy", Usage;

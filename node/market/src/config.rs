@@ -16,6 +16,8 @@ pub struct Config {
     pub round: Duration,
     /// The size of the database at which the market takes nothing more.
     pub size_max_bytes: u64,
+    /// Multiplies the limits that a busy shop reaches, for every caller. It is 1 at an ordinary market.
+    pub scale: u32,
     pub carried: Carried,
     /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
     pub gossip: Option<String>,

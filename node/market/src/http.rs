@@ -82,12 +82,12 @@ impl AsRef<[u8]> for Held {
 impl Server {
     pub(crate) fn new(context: Arc<Context>, about: About, watchers: Watchers) -> Self {
         Self {
+            watched: Pool::new(limits::WATCHED_BOXES.scaled(context.config.scale)),
             context,
             about,
             watchers,
             proofs: Proofs::new(limits::CHECKS_A_DAY),
             requests: Pool::new(limits::REQUESTS),
-            watched: Pool::new(limits::WATCHED_BOXES),
             bodies: Pool::new(limits::BODY_BYTES),
             turns: Turns::new(),
         }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_protocol::model::limits::{KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
+use allod_protocol::model::limits::{self, KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
 
 /// A bound that a refusal names, and that `GET /v1/market` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,10 +11,28 @@ pub struct Limit {
     pub most: u64,
 }
 
+impl Limit {
+    /// This limit at a market whose operator set this [`crate::Config::scale`].
+    pub(crate) fn scaled(self, scale: u32) -> Self {
+        if SCALED.contains(&self) { Self { most: self.most * u64::from(scale), ..self } } else { self }
+    }
+}
+
+/// The limits that a busy shop reaches. They grow together, so that frames never use up what revocations need.
+const SCALED: [Limit; 7] = [
+    BOXES_A_DAY,
+    BYTES_A_DAY,
+    FRAME_BYTES_A_DAY,
+    NETWORK_BYTES_A_DAY,
+    PAIRING_FRAMES_A_DAY,
+    READ_BYTES_A_MINUTE,
+    WATCHED_BOXES,
+];
+
 macro_rules! listed {
     ($($(#[$doc:meta])* $constant:ident: $name:literal = $most:expr;)+) => {
         $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, most: $most };)+
-        /// All that are the same at every market.
+        /// All of them, as they are unless the operator scales them.
         pub const LISTED: &[Limit] = &[$($constant),+];
     };
 }
@@ -25,7 +43,7 @@ listed! {
     /// New choices of one address in one UTC day.
     CHOICES_A_DAY: "choices_a_day" = 100;
     /// New boxes of one address in one UTC day.
-    BOXES_A_DAY: "boxes_a_day" = 500;
+    BOXES_A_DAY: "boxes_a_day" = limits::BOXES_A_DAY;
     /// The bytes that one address posts in one UTC day.
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
     /// The frames among them. Others can make a node answer frames, and must not use up what its revocations need.

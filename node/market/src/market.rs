@@ -57,6 +57,7 @@ impl Market {
             return Err(MarketError::OtherUrl(ledger.url));
         }
         ledger.size_max_bytes = config.size_max_bytes;
+        ledger.scale(config.scale);
         let gossip = config.gossip.as_ref().map(|address| Gossip::listen(address, &config, &mut ledger)).transpose()?;
         let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
         let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
@@ -115,7 +116,8 @@ fn connections() -> Limit {
 
 fn about(config: &Config, gossip: Option<&Gossip>) -> About {
     let size = Limit { name: limits::SIZE_BYTES, most: config.size_max_bytes };
-    let limits = limits::LISTED.iter().chain([&size]).map(|limit| (limit.name.to_owned(), limit.most)).collect();
+    let limits = limits::LISTED.iter().chain([&size]);
+    let limits = limits.map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most)).collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
     About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip }
 }

@@ -97,6 +97,7 @@ impl World {
             listen: ([127, 0, 0, 1], 0).into(),
             round: ROUND,
             size_max_bytes: 1 << 30,
+            scale: 1,
             carried: Carried::default(),
             gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         };

@@ -62,6 +62,7 @@ help-market-serve-url = L’adresse à laquelle on le joint, par exemple https:/
 help-market-serve-listen = Où il écoute le proxy, par exemple 127.0.0.1:8400
 help-market-serve-round = Les nouvelles demandes de devis paraissent ensemble, à cet intervalle ; 10m par défaut, 1h au plus
 help-market-serve-size = Il n’accepte plus rien de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
+help-market-serve-scale = Pour le marché d’une boutique très fréquentée : multiplier par ce nombre, de 1 à 16, les limites sur les nouveaux clients, les boîtes et le trafic
 help-market-serve-gossip = Où il écoute les marchés reliés, par exemple /ip4/0.0.0.0/tcp/4100
 help-market-serve-country = Ne tenir que les tableaux de ces pays
 help-market-serve-category = Ne tenir que les tableaux de ces catégories

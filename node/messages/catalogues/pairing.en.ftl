@@ -123,6 +123,7 @@ log-paired = confirmed the words; calls itself { $name } (not checked)
 
 help-invite = Shows an invitation, so a company or person can connect with you
 help-invite-png = Write the QR code to this PNG file
+help-invite-app = Make the code a link to this address, where people get Allod, so that a phone’s camera opens it
 help-invite-svg = Write the QR code to this SVG file
 help-invite-expires = How long the invitation works [default: 2m]
 help-invite-account = The customer’s account: they see it before they confirm, and you can use it with --about

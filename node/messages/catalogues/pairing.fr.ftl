@@ -123,6 +123,7 @@ log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 
 help-invite = Affiche une invitation pour vous relier à une entreprise ou à une personne
 help-invite-png = Écrire le code QR dans ce fichier PNG
+help-invite-app = Faire du code un lien vers cette adresse, où l’on obtient Allod, pour que l’appareil photo d’un téléphone l’ouvre
 help-invite-svg = Écrire le code QR dans ce fichier SVG
 help-invite-expires = Durée de validité de l’invitation [par défaut : 2m]
 help-invite-account = Le compte du client : il le voit avant de confirmer, et --about l’accepte

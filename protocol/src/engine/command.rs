@@ -114,7 +114,7 @@ impl Live {
             AnyCommand::Invite { lifetime, account, customer, ask } => {
                 self.invite(tx, command::Invite { lifetime, account, customer, ask })?
             }
-            AnyCommand::AddCode { ask, at } => command::AddCode::output(self.add_code(tx, ask, at)?),
+            AnyCommand::AddCode { ask, at, app } => command::AddCode::output(self.add_code(tx, ask, at, app)?),
             AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),

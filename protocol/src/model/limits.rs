@@ -61,6 +61,10 @@ pub const INVITATIONS_MAX: usize = 32;
 pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 /// Most counter codes that are not withdrawn: one for each counter and each kind of letter.
 pub const CODES_MAX: usize = 32;
+/// The new boxes that a market allows one address in a day, unless its operator has raised that.
+pub const BOXES_A_DAY: u64 = 500;
+/// How far an operator can multiply that. A counter then takes about as many through markets as it does directly.
+pub const MARKET_SCALE_MAX: u32 = 16;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.

@@ -17,7 +17,7 @@
 mod allowance;
 pub(crate) mod by_offer;
 pub mod code;
-mod counter;
+pub mod counter;
 pub(crate) mod entrances;
 pub mod invitation;
 mod inviter;

@@ -291,7 +291,7 @@ commands! {
         ask: Option<Box<Asking>>,
     } -> (InvitationId, String, Timestamp);
     /// Makes a counter code with our present addresses. Whoever pairs by it gets the ask.
-    AddCode { ask: Option<Box<Asking>>, at: CodeAt } -> CodeView;
+    AddCode { ask: Option<Box<Asking>>, at: CodeAt, app: Option<String> } -> CodeView;
     /// The counter codes that are not withdrawn, newest first.
     Codes {} -> Vec<CodeView>;
     /// Accepts an invitation or a counter code.

@@ -51,6 +51,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         listen: format!("127.0.0.1:{port}").parse().map_err(|_| "not a port")?,
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
+        scale: 1,
         carried: Carried::default(),
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
     };

@@ -1,12 +1,16 @@
 //! Tests of counter codes and of invitations with a request, on real nodes.
 
+use allod_protocol::step::table::Key;
 use allod_tests::{
-    process::{Engine, Node, Running, World, control::request, until},
+    process::{Engine, Node, Running, World, control::request, raw_store, until},
     real::{clock::Clock, process::free_port},
 };
 use serde_json::json;
 
-use crate::{backup::restored, insights::enter};
+use crate::{
+    backup::restored,
+    insights::{enter, read},
+};
 
 #[test]
 fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
@@ -40,6 +44,47 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     until("the request arrives", 60, || !ben.items("asks").is_empty());
     let invited = shop.does("peers show K-7");
     assert!(invited["peer"] == "ben" && invited["words"].is_null(), "{invited}");
+}
+
+#[test]
+fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
+    let world = World::new(Engine::Sled);
+    let (mut shop, ana, ben) = (world.vendor("shop"), world.person("ana"), world.person("ben"));
+    let picture = world.place().join("code.png").display().to_string();
+    for line in ["code add", "invite --yes"] {
+        assert_eq!(shop.refused(&format!("{line} --app http://app.example")).code, "usage");
+    }
+    assert!(shop.items("code").is_empty() && shop.items("invitations").is_empty());
+    let code = shop.does("code add --app App.example/get");
+    let link = format!("https://app.example/get#{}", code["code"].as_str().unwrap());
+    shop.crash();
+    let said = shop.types(&format!("code --png {picture}")).good().said();
+    assert!(said.contains(&link) && said.contains("phones won’t be able"), "{said}");
+    let sheet = read(&mut enter(&shop), &format!("/code/{}", code["id"].as_str().unwrap()));
+    assert!(sheet.contains("Get it at app.example/get") && sheet.contains("phones won’t be able"), "{sheet}");
+    ana.does(&format!("accept --image {picture} --yes"));
+
+    let mut inviting = shop.begins("invite --app app.example --yes --json");
+    ben.does(&format!("accept '{}' --yes", inviting.next_json()["link"].as_str().unwrap()));
+}
+
+#[test]
+fn a_shop_learns_that_its_own_market_allows_more_customers() {
+    let world = World::new(Engine::Sled);
+    let (mut shop, address) = (world.vendor("shop"), format!("127.0.0.1:{}", free_port()));
+    let serve = format!("market serve --url http://{address} --listen {address} --json --scale");
+    assert_eq!(world.nowhere("greedy").types(&format!("{serve} 17")).exit, 2);
+    let mut market = world.nowhere("market").begins(&format!("{serve} 4"));
+    market.next_json();
+    shop.does(&format!("market add http://{address} --yes"));
+    assert!(!shop.types("code add").good().said().contains("phones"));
+    until("the shop has stored the limit", 60, || {
+        shop.stop();
+        let stored = raw_store::open(&shop, Engine::Sled).get(Key::meta("boxes-a-day").as_bytes()).unwrap();
+        shop.start();
+        shop.does("markets");
+        stored.is_some()
+    });
 }
 
 #[test]

@@ -26,6 +26,7 @@ use allod_protocol::{
 };
 
 use super::{
+    links::{link, read_app},
     retries::id_of,
     retrying,
     through_markets::{allow_dialling, explained},
@@ -128,9 +129,10 @@ fn invitation_id(text: &str) -> Reply<InvitationId> {
 pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(read_planned_ask).transpose()?;
+    let app = request.app.as_deref().map(read_app).transpose()?;
     let invite = command::Invite { lifetime, account: request.account, customer: request.customer, ask };
     let (id, text, expires) = api.output(invite).await?;
-    Ok(InvitedJson { id: id.long(), invitation: text, expires: Time(expires) })
+    Ok(InvitedJson { id: id.long(), link: link(app.as_deref(), &text), invitation: text, expires: Time(expires) })
 }
 
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {

@@ -78,6 +78,21 @@ pub(super) struct Daily {
 }
 
 impl Daily {
+    fn new(scale: u32) -> Self {
+        let quota = |limit: limits::Limit, period| Quota::new(limit.scaled(scale), period);
+        Self {
+            wishes: quota(limits::WISHES_A_DAY, DAY),
+            choices: quota(limits::CHOICES_A_DAY, DAY),
+            boxes: quota(limits::BOXES_A_DAY, DAY),
+            frame_bytes: quota(limits::FRAME_BYTES_A_DAY, DAY),
+            short_frames: quota(limits::SHORT_FRAMES_A_DAY, DAY),
+            short_frames_this_minute: quota(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
+            pairing_frames: quota(limits::PAIRING_FRAMES_A_DAY, DAY),
+            bytes: quota(limits::BYTES_A_DAY, DAY),
+            network_bytes: quota(limits::NETWORK_BYTES_A_DAY, DAY),
+        }
+    }
+
     /// Counts bytes for an address and for its /48, or for neither.
     pub(super) fn charge_bytes(&mut self, from: Address, bytes: u64, now: Timestamp) -> Answer<()> {
         self.bytes.check(from, bytes, now)?;
@@ -110,17 +125,6 @@ impl Ledger {
         }
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
-        let daily = Daily {
-            wishes: Quota::new(limits::WISHES_A_DAY, DAY),
-            choices: Quota::new(limits::CHOICES_A_DAY, DAY),
-            boxes: Quota::new(limits::BOXES_A_DAY, DAY),
-            frame_bytes: Quota::new(limits::FRAME_BYTES_A_DAY, DAY),
-            short_frames: Quota::new(limits::SHORT_FRAMES_A_DAY, DAY),
-            short_frames_this_minute: Quota::new(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
-            pairing_frames: Quota::new(limits::PAIRING_FRAMES_A_DAY, DAY),
-            bytes: Quota::new(limits::BYTES_A_DAY, DAY),
-            network_bytes: Quota::new(limits::NETWORK_BYTES_A_DAY, DAY),
-        };
         Ok(Some(Self {
             db,
             home: home.to_owned(),
@@ -133,11 +137,17 @@ impl Ledger {
             frames: Frames::default(),
             watchers: Watchers::default(),
             touched: HashSet::new(),
-            daily,
+            daily: Daily::new(1),
             reads: Quota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
+    }
+
+    /// Applies the operator's scale. It forgets what was counted, so it is called at the start.
+    pub(crate) fn scale(&mut self, scale: u32) {
+        self.daily = Daily::new(scale);
+        self.reads = Quota::new(limits::READ_BYTES_A_MINUTE.scaled(scale), Duration::from_secs(60));
     }
 
     pub(crate) fn begin(&mut self) -> Answer<()> {

@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use crate::{
     computer::{places::for_a_company, review::codes_off},
     framework::{
-        FormData, PageContext, PageError, PageResult, Routes, Tab,
+        Field, FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, Wish},
         bdi, company_places, nothing_there,
         parts::*,
@@ -53,7 +53,7 @@ async fn list(context: PageContext) -> PageResult {
                 (warning(code))
                 (picture(code))
                 (request(code))
-                details { (summary_line("page-code-as-text")) p.opened.code { (code.code) } }
+                details { (summary_line("page-code-as-text")) p.opened.code { (code.drawn()) } }
                 div.actions {
                     (button_to(path(code), "page-code-print"))
                     (link_to(path(code).word("withdraw"), "page-code-withdraw"))
@@ -68,7 +68,7 @@ async fn list(context: PageContext) -> PageResult {
 }
 
 fn picture(code: &CodeJson) -> Markup {
-    html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(&code.code)) } }
+    html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.drawn())) } }
 }
 
 /// Says from where the code works, as far as its addresses tell.
@@ -82,6 +82,7 @@ fn warning(code: &CodeJson) -> Markup {
         @if let Some(risk) = &code.risk {
             div.note.bad[*risk == CodeRisk::Down] { p { (say(format!("code-risk-{risk}"))) } }
         }
+        @if code.markets.is_empty() { (aside("code-no-phones")) }
     }
 }
 
@@ -120,6 +121,10 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageRe
         @if let Some(wrong) = wrong { div.note.bad role="alert" { (bold_line(wrong)) } }
         form.part method="post" action=(context.to("/code/new")) data-still {
             (ask_form::fields(sent))
+            details open[sent.has("app")] {
+                (summary_line("page-code-link"))
+                div.opened { (Field::text("app", hinted("page-code-app", "page-code-app-hint"), sent.one("app"))) }
+            }
             (submit("page-code-make"))
         }
     })
@@ -132,7 +137,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     };
     let lasts_s = days.map(|days| u64::from(days) * DAY_S);
     let ask = PlannedAskJson { selectors, optional, purpose, reason, lasts_s, ..PlannedAskJson::default() };
-    match context.try_call(AddCode::new().ask(ask)).await {
+    match context.try_call(AddCode::new().ask(ask).app(sent.some("app"))).await {
         Ok(_) => Ok(context.done("/code", "page-code-added")),
         Err(error) => form(&context, &sent, Some(bdi(&context.refusal(&error)?))),
     }
@@ -151,6 +156,11 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
         }
         article.letter {
             h2 { (msg!("page-code-sheet-title", name = &status.name)) }
+            (paragraph("page-code-sheet-what"))
+            @match code.app() {
+                Some(app) => (paragraph(msg!("page-code-sheet-get", app = app.trim_start_matches("https://").trim_end_matches('/')))),
+                None => (paragraph("page-code-sheet-ask")),
+            }
             (paragraph("page-code-sheet-how"))
             (picture(&code))
             (paragraph("page-code-sheet-yours"))

@@ -36,9 +36,15 @@ impl Live {
         Ok(Invite::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
     }
 
-    pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>, at: CodeAt) -> StepResult<CodeView> {
+    pub(super) fn add_code(
+        &self,
+        tx: &mut Tx<'_>,
+        ask: Option<Box<Asking>>,
+        at: CodeAt,
+        app: Option<String>,
+    ) -> StepResult<CodeView> {
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
-        let row = CodeRow::add(tx, &self.reachable(), at, ask)?;
+        let row = CodeRow::add(tx, &self.reachable(), at, ask, app)?;
         self.code_view(tx, row)
     }
 
@@ -49,7 +55,7 @@ impl Live {
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.code()?;
         let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
-        let (mut markets, still) = (Scanned::Code(code.clone()).markets(), markets::ours(tx)?);
+        let (mut markets, still) = (Scanned::Code(code.clone()).named_markets(), markets::ours(tx)?);
         markets.retain(|url| still.iter().any(|market| market.url == *url));
         Ok(CodeView {
             markets,
@@ -57,6 +63,7 @@ impl Live {
             text: code.to_text(),
             made: row.made,
             is_front: row.is_front,
+            app: row.app,
             addresses: code.addresses().iter().map(multiaddr).collect(),
             still_ours: code.addresses().iter().filter(|address| ours.contains(address)).map(multiaddr).collect(),
             ask: row.ask.map(|planned| ask::shown(*planned)),

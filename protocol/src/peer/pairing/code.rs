@@ -34,6 +34,7 @@ pub(crate) struct CodeRow {
     pub(super) is_withdrawn: bool,
     pub(crate) ask: Option<Box<PlannedAsk>>,
     pub(crate) is_front: bool,
+    pub(crate) app: Option<String>,
 }
 
 impl Coded for CodeRow {}
@@ -56,7 +57,13 @@ pub(crate) const SHARED: Sort = Sort {
 
 impl CodeRow {
     /// Makes and stores a code with a fresh key. `own` are this node's addresses.
-    pub(crate) fn add(tx: &mut Tx<'_>, own: &[String], at: CodeAt, ask: Option<Box<PlannedAsk>>) -> StepResult<Self> {
+    pub(crate) fn add(
+        tx: &mut Tx<'_>,
+        own: &[String],
+        at: CodeAt,
+        ask: Option<Box<PlannedAsk>>,
+        app: Option<String>,
+    ) -> StepResult<Self> {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
@@ -81,6 +88,7 @@ impl CodeRow {
             is_withdrawn: false,
             ask,
             is_front: matches!(at, CodeAt::Front(_)),
+            app,
         };
         row.save(tx);
         Ok(row)

@@ -6,6 +6,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{BundleSecrets, Invitation, Role};
+use serde::{Deserialize, Serialize};
 
 use super::{
     Pairings, STEP_DEADLINE,
@@ -16,13 +17,17 @@ use super::{
 };
 use crate::{
     model::{
+        codec::Coded,
         id::{Link, Origin},
         limit::Limit,
+        limits::{BOXES_A_DAY, MARKET_SCALE_MAX},
     },
     peer::unreviewed::Unreviewed,
     step::{
         store::StoreResult,
-        tx::{Note, Tx},
+        table::Key,
+        task::Task,
+        tx::{Note, StepResult, Tx},
     },
     wire::{counter::Fetch, pair::PairAnswer},
 };
@@ -38,6 +43,36 @@ const FETCHES_THROUGH_MARKETS: Rate = Rate { burst: 600, every: Duration::from_m
 /// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day that a market allows.
 const THROUGH_MARKETS: Rate = Rate { burst: 200, every: Duration::from_secs(300) };
 
+/// The fewest new boxes a day that any of our markets allows. As a task, it stores that.
+#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoxesADay(pub u64);
+
+impl Coded for BoxesADay {}
+
+impl BoxesADay {
+    fn key() -> Key {
+        Key::meta("boxes-a-day")
+    }
+
+    /// The handshakes through markets that fit into it. A market can claim any number, so the rate has a bound.
+    fn rate(tx: &Tx<'_>) -> StoreResult<Rate> {
+        let Self(boxes) = tx.get(&Self::key())?.unwrap_or_default();
+        let scale = u32::try_from(boxes / BOXES_A_DAY).unwrap_or(u32::MAX).clamp(1, MARKET_SCALE_MAX);
+        Ok(Rate { burst: THROUGH_MARKETS.burst * scale, every: THROUGH_MARKETS.every / scale })
+    }
+}
+
+impl Task for BoxesADay {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if tx.get(&Self::key())?.unwrap_or(Self(BOXES_A_DAY)) != self {
+            tx.put(&Self::key(), &self);
+        }
+        Ok(())
+    }
+}
+
 /// Who has fetched how much.
 #[derive(Default)]
 pub(super) struct Counter {
@@ -52,25 +87,26 @@ pub(super) struct Counter {
 }
 
 impl Counter {
-    fn admits(&mut self, link: Link, running: Duration) -> bool {
+    fn admits(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
+        let running = tx.now.running;
         if link.is_through_market() {
-            return !self.is_closed
-                && self.through_markets.has_one(THROUGH_MARKETS, running)
-                && self.fetches_through_markets.take(FETCHES_THROUGH_MARKETS, running);
+            return Ok(!self.is_closed
+                && self.through_markets.has_one(BoxesADay::rate(tx)?, running)
+                && self.fetches_through_markets.take(FETCHES_THROUGH_MARKETS, running));
         }
         let origin = self.origins.get(&link).copied();
         let mut own = self.each.get(&origin).copied().unwrap_or_default();
         if self.is_closed || !own.take(EACH, running) || !self.all.take(ALL, running) {
-            return false;
+            return Ok(false);
         }
         self.each.retain(|_, allowance| allowance.full_at > running);
         self.each.insert(origin, own);
-        true
+        Ok(true)
     }
 
     /// Counts a handshake that is about to become a relationship, and returns whether it may.
-    pub(super) fn finishes(&mut self, link: Link, running: Duration) -> bool {
-        !link.is_through_market() || self.through_markets.take(THROUGH_MARKETS, running)
+    pub(super) fn finishes(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
+        Ok(!link.is_through_market() || self.through_markets.take(BoxesADay::rate(tx)?, tx.now.running))
     }
 }
 
@@ -97,7 +133,7 @@ impl Pairings {
         if Unreviewed::of(tx)?.has(row.id) {
             return Ok(Some(PairAnswer::Busy));
         }
-        if !self.counter.admits(link, tx.now.running) {
+        if !self.counter.admits(tx, link)? {
             tx.note(Note::Reached(Limit::Counter, None));
             return Ok(Some(PairAnswer::Busy));
         }

@@ -1,5 +1,7 @@
 //! The boxes that invitations and counter codes name (`docs/PROTOCOL.md` §27.1).
 //!
+//! A node with a market always names them, since a phone can't dial even a public address.
+//!
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has one lasting set for
 //! all its invitations and codes, since a market allows few new boxes a day. Each of its shards draws its own set, so
 //! that no two read one box.
@@ -15,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use super::invitation::{InvitationRow, InvitationState, to_name};
 use crate::{
     model::{
-        address::{any_is_open_to_all, dial_address},
+        address::dial_address,
         codec::Coded,
         id::InvitationId,
         market::{MarketAccess, NamedBy},
@@ -65,7 +67,7 @@ impl Entrance {
         // A shard's addresses include its standby's, and either of the two may be the one that serves.
         let all = || addresses.iter().filter_map(|address| dial_address(address)).collect();
         let mut ways = Ways::from(if shared::shard(tx)?.is_some() { all() } else { to_name(addresses) });
-        if ours.is_empty() || any_is_open_to_all(addresses) {
+        if ours.is_empty() {
             return Ok((ways, None));
         }
         let is_company = about::is_companys(tx)?;

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        address::{dial_address, multiaddr},
+        address::{any_is_open_to_all, dial_address, multiaddr},
         codec::Coded,
         id::RelationshipId,
         limits::MARKETS_MAX,
@@ -53,7 +53,7 @@ impl Coded for InvitationRow {}
 impl InvitationRow {
     /// The markets at which it names a box.
     pub(super) fn markets(&self) -> Vec<MarketUrl> {
-        Invitation::from_bytes(&self.raw).map(|ours| Scanned::Invitation(ours).markets()).unwrap_or_default()
+        Invitation::from_bytes(&self.raw).map(|ours| Scanned::Invitation(ours).named_markets()).unwrap_or_default()
     }
 }
 
@@ -98,11 +98,21 @@ impl Scanned {
         addresses.iter().map(multiaddr).collect()
     }
 
-    /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
+    /// The boxes at which a computer calls its maker. Beside an address that is open to all it needs none.
     #[must_use]
     pub fn boxes(&self) -> Vec<BoxAddress> {
+        if any_is_open_to_all(&self.addresses()) { Vec::new() } else { self.named_boxes() }
+    }
+
+    /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
+    #[must_use]
+    pub fn named_boxes(&self) -> Vec<BoxAddress> {
+        let all = match self {
+            Self::Invitation(invitation) => invitation.boxes(),
+            Self::Code(code) => code.boxes(),
+        };
         let mut usable: Vec<BoxAddress> = Vec::new();
-        for MarketBox { market, name } in self.named_boxes() {
+        for MarketBox { market, name } in all {
             if let Ok(market) = MarketUrl::try_from(market.clone())
                 && usable.len() < MARKETS_MAX
                 && usable.iter().all(|known| known.market != market)
@@ -113,11 +123,9 @@ impl Scanned {
         usable
     }
 
-    fn named_boxes(&self) -> &[MarketBox] {
-        match self {
-            Self::Invitation(invitation) => invitation.boxes(),
-            Self::Code(code) => code.boxes(),
-        }
+    /// The markets at which its maker listens.
+    pub(crate) fn named_markets(&self) -> Vec<MarketUrl> {
+        self.named_boxes().into_iter().map(|one| one.market).collect()
     }
 
     /// All the markets that accepting it may contact, then and later.

@@ -147,7 +147,7 @@ impl Pairings {
                     return self.broken(tx, id);
                 };
                 if !by_offer::admits(tx, id, &rest.transcript, &theirs)?
-                    || pairing.code.is_some() && !self.counter.finishes(link, tx.now.running)
+                    || pairing.code.is_some() && !self.counter.finishes(tx, link)?
                 {
                     return self.broken(tx, id);
                 }

@@ -10,7 +10,7 @@ use allod_crypto::pairing::CounterCode;
 
 use super::STEP_DEADLINE;
 use crate::model::{
-    address::{by_place, multiaddr},
+    address::{any_is_open_to_all, by_place, multiaddr},
     refusal::Refusal,
 };
 
@@ -45,7 +45,7 @@ impl Tries {
         let mut alone = Vec::from_iter(places.iter().cycle().skip(1).take(places.len().max(FURTHER_MIN)).cloned());
         alone.reverse();
         let (first, until) = (places.concat(), running + TRYING);
-        let again = code.boxes().is_empty().then(|| first.clone());
+        let again = (code.boxes().is_empty() || any_is_open_to_all(&first)).then(|| first.clone());
         (Self { code: code.clone(), alone, again, has_connected: false, until, refusal: None }, first)
     }
 

@@ -137,6 +137,8 @@ pub struct CodeView {
     /// The markets at which it names a box, as far as they are still ours.
     pub markets: Vec<MarketUrl>,
     pub ask: Option<Asking>,
+    /// The URL to which its picture links.
+    pub app: Option<String>,
 }
 
 /// An ask for whoever pairs by an invitation or a counter code.

@@ -25,8 +25,9 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             mode: Mode::Follow,
             terms: None,
         };
-        let added =
-            actors.command(shop, command::AddCode { ask: Some(Box::new(ask)), at: command::CodeAt::Here }).answer;
+        let added = actors
+            .command(shop, command::AddCode { ask: Some(Box::new(ask)), at: command::CodeAt::Here, app: None })
+            .answer;
         codes.extend(added.and_then(Result::ok).map(|(code, _)| code));
     }
     let Some(code) = codes.pop() else { return };

@@ -28,7 +28,7 @@ const CITY: &str = "contact/me/city";
 fn counter(seed: u64) -> (World, NodeId, CodeView) {
     let mut world = World::seeded(seed);
     let shop = world.vendor("shop");
-    let code = world.done(shop, command::AddCode { ask: Some(asking(CITY)), at: command::CodeAt::Here });
+    let code = world.done(shop, command::AddCode { ask: Some(asking(CITY)), at: command::CodeAt::Here, app: None });
     (world, shop, code)
 }
 
@@ -157,7 +157,7 @@ fn a_code_says_what_is_wrong_with_it_also_to_an_older_program() {
     assert_eq!(refusal(&mut world, alice, &wrong), Some(Refusal::InvitationDamaged {}));
     assert_eq!(refusal(&mut world, alice, &format!("Scan web+allod:{} today", code.text.to_lowercase())), None);
     assert_eq!(
-        world.outcome(alice, command::AddCode { ask: None, at: command::CodeAt::Here }).err(),
+        world.outcome(alice, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).err(),
         Some(Refusal::OnlyCompaniesHaveCodes {})
     );
 

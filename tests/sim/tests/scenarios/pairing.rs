@@ -602,7 +602,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
 fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() {
     let mut world = World::seeded(48_702);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
     (world.network.lines.least_us, world.network.lines.most_us) = (7_000_000, 7_000_000);
     world.wiretap = Some(Vec::new());
     let (began_us, ticket) = (world.now_us, world.give(alice, command::Accept { text, petname: None }));

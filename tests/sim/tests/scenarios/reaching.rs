@@ -6,7 +6,10 @@ use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::{
         markets::Markets,
-        pairing::invitation::{Scanned, read_invitation},
+        pairing::{
+            counter::BoxesADay,
+            invitation::{Scanned, read_invitation},
+        },
     },
     step::{
         command::{self, NodeKind, PairingStage, PeerState, Via, WordsAre},
@@ -110,7 +113,7 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
 fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here });
+    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
     let (_, text) = world.invitation(shop);
     assert_eq!(read_invitation(&text).unwrap().boxes(), read_invitation(&code.text).unwrap().boxes());
     restart(&mut world, &[shop]);
@@ -133,7 +136,7 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
     let mut world = World::seeded(4);
     let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
     world.add_market(shop, "one");
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
     world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
@@ -157,14 +160,36 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
 }
 
 #[test]
-fn a_public_company_names_no_box_and_neither_side_opens_one() {
+fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
     let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &["one"]));
     world.add_market(shop, "one");
+    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
+    assert_eq!((&code.markets[..], &served(&world, shop)[..]), (&[url("one")][..], &[Serves::Counter][..]));
+    for text in [&code.text, &world.invitation(shop).1] {
+        let scanned = read_invitation(text).unwrap();
+        assert!(scanned.named_boxes().len() == 1 && scanned.markets().is_empty());
+    }
     world.pair(shop, ana);
     restart_later(&mut world, ana);
     assert_eq!(world.peer(ana, shop).via, Some(Via::Direct));
-    assert!(world.markets.contacted.is_empty());
+    assert!(world.markets.contacted.iter().all(|(node, _)| *node == shop));
+    assert_eq!(served(&world, shop), [Serves::Counter], "a customer who dials costs no box");
+}
+
+#[test]
+fn a_public_company_answers_its_code_at_its_box_too() {
+    let mut world = World::seeded(51);
+    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &[]));
+    world.add_market(shop, "one");
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let Scanned::Code(code) = read_invitation(&text).unwrap() else { panic!("it is a counter code") };
+    let counter = box_for(&world, shop, Serves::Counter);
+    world.wiretap = Some(Vec::new());
+    let view = world.accepted(ana, &text);
+    world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
+    let fetch = first_request(&world, ana, Channel::Pair);
+    assert!(!code.addresses().is_empty() && answers(&mut world, shop, &counter, Channel::Pair, &fetch));
 }
 
 #[test]
@@ -187,7 +212,7 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
     restart(&mut world, &[ana, bo]);
     assert_eq!(world.peer(ana, bo).via, Some(Via::Market));
     // The shop has the private address of a connected peer too.
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
     assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
 }
 
@@ -291,7 +316,7 @@ fn a_restored_home_has_its_boxes_again() {
 fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five_minutes() {
     let mut world = World::seeded(48_601);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
     let is_taken = |world: &mut World| {
         let view = world.accepted(ana, &text);
         view.stage == PairingStage::Comparing
@@ -301,4 +326,25 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
     assert!((200..230).contains(&taken), "{taken}");
     world.run_for(5 * MINUTE);
     assert!(is_taken(&mut world));
+}
+
+#[test]
+fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
+    let mut world = World::seeded(48_602);
+    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let taken = |world: &mut World, most: usize| {
+        let is_taken = |_: &usize| {
+            let view = world.accepted(ana, &text);
+            view.stage == PairingStage::Comparing
+                && world.outcome(ana, command::Confirm { id: view.id, words: WordsAre::Different }).is_ok()
+        };
+        (0..most).take_while(is_taken).count()
+    };
+    assert!(taken(&mut world, 260) < 260);
+    world.done(shop, BoxesADay(u64::MAX));
+    taken(&mut world, 60);
+    world.run_for(5 * MINUTE);
+    let later = taken(&mut world, 60);
+    assert!((16..24).contains(&later), "{later}");
 }

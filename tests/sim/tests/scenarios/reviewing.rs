@@ -26,7 +26,7 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
         let key = AddKey { name: name.to_owned(), scopes: vec![Scope::Feed], system: None, until: None, hash };
         (world.done(shop, key).id, hash)
     });
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here });
+    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
     let copy = backup(&world, shop);
     world.done(shop, RemoveKey("removed".to_owned()));
     world.done(shop, RemoveCode { code: code.id.long() });

@@ -22,7 +22,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     let mut world = World::seeded(seed);
     let shards: [NodeId; N] = std::array::from_fn(|number| world.vendor(&format!("shard{number}")));
     let at = CodeAt::Shards(shards.iter().map(|shard| world.nodes[shard.0].addresses().remove(1)).take(8).collect());
-    let code = world.done(shards[0], command::AddCode { ask: None, at });
+    let code = world.done(shards[0], command::AddCode { ask: None, at, app: None });
     world.done(shards[0], Ours::Prove("shop.example".to_owned()));
     for &shard in &shards[1..] {
         world.stop(shard);
@@ -87,7 +87,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
 fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     let (mut world, [busy, serving], _) = company(33_010);
     let front = vec!["/dns/shop.example/tcp/4001".to_owned()];
-    let code = world.done(serving, command::AddCode { ask: None, at: CodeAt::Front(front.clone()) });
+    let code = world.done(serving, command::AddCode { ask: None, at: CodeAt::Front(front.clone()), app: None });
     (world.nodes[busy.0].took_over, world.nodes[serving.0].took_over) = (front.clone(), front);
     let alice = world.person_behind_nat("alice");
     let scan = world.give(alice, command::Accept { text: code.text, petname: None });
