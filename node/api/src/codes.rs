@@ -43,7 +43,7 @@ json_structs! {
     /// A counter code.
     pub struct CodeJson {
         id: String,
-        /// The text, which the QR code holds unless there is a `link`. It has no secret, and works until it is withdrawn.
+        /// The text, which the QR code holds unless there is a `link`. It has no secret, and works until withdrawn.
         code: String,
         /// `APP#CODE`, which a phone's camera opens. Allod reads it like the text.
         link?: Option<String>,

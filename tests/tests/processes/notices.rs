@@ -64,7 +64,10 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
         has(&ana.refused(&format!("rights sent {id} {way}")).message, &["must be on paper"]);
     }
     ana.does(&format!("rights sent {id} --by hand --on 2025-01-31"));
-    has(&String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout), &["probably 28 February 2025"]);
+    has(
+        &String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout),
+        &["probably ended on 28 February 2025"],
+    );
 
     ana.does("set contact/me/country=Italy");
     let unchecked = ana.types(&cancel("--kind tenancy")).good().stderr;

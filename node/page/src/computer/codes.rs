@@ -157,8 +157,8 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
         article.letter {
             h2 { (msg!("page-code-sheet-title", name = &status.name)) }
             (paragraph("page-code-sheet-what"))
-            @match code.app() {
-                Some(app) => (paragraph(msg!("page-code-sheet-get", app = app.trim_start_matches("https://").trim_end_matches('/')))),
+            @match code.app().map(|app| app.trim_start_matches("https://").trim_end_matches('/')) {
+                Some(app) => (paragraph(msg!("page-code-sheet-get", app))),
                 None => (paragraph("page-code-sheet-ask")),
             }
             (paragraph("page-code-sheet-how"))

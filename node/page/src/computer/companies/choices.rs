@@ -115,7 +115,9 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
                     (bdi(&line.replace('\n', ", "))) br;
                 }
                 @if who.guessed { (bold("page-register-guessed")) }
-                @else if !who.is_reachable() && who.contract_email.is_none() && who.contract_address.is_none() { (say("page-register-nowhere")) }
+                @else if !who.is_reachable() && who.contract_email.is_none() && who.contract_address.is_none() {
+                    (say("page-register-nowhere"))
+                }
             } }
             @for (id, line) in for_contracts {
                 @if let Some(line) = line { p { (soft(id)) br; (bdi(&line.replace('\n', ", "))) } }
