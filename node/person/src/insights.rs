@@ -2,7 +2,7 @@
 
 pub(crate) mod contracts;
 mod health;
-pub(crate) mod names;
+pub mod names;
 pub mod routes;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod sql;
