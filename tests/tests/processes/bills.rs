@@ -72,7 +72,8 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let bill = |seller: &str, number: usize, due| {
-        let file = invoice(seller, &format!("N-{number}"), "480.00", [day(-20), day(due)], OTHER_ACCOUNT).factur_x();
+        let total = format!("{number}0.00");
+        let file = invoice(seller, &format!("N-{number}"), &total, [day(-20), day(due)], OTHER_ACCOUNT).factur_x();
         mail(seller, &format!("{}.example", seller.to_lowercase()), "pass", &file)
     };
     let mut mails = Vec::from_iter((1..=4).map(|number| bill("Recouvrement", number, -10)));
@@ -81,7 +82,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     server.connect(&ana, ANA);
     ana.does("mail sync");
     assert_eq!(ana.items("documents").len(), 5);
-    Today::of(&ana).item("auvive");
+    Today::of(&ana).item("€50.00");
 }
 
 #[test]
