@@ -232,6 +232,11 @@ impl Vault {
         self.root.backup_key()
     }
 
+    /// The recovery phrase, for a phone, which shows it only when its owner first makes a backup.
+    pub fn phrase(&self) -> &Phrase {
+        &self.root
+    }
+
     /// The bytes of the vault file. The caller must replace the old file atomically and durably.
     pub fn to_bytes(&self, rng: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
         let vault_key = self.vault_key.expose();

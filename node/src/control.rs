@@ -65,6 +65,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(domain::check::keep_checking(api.clone()));
     tokio::spawn(pairing::retrying::keep_trying(api.clone()));
+    tokio::spawn(allod_app::devices::keep_up(api.clone()));
+    tokio::spawn(allod_app::market_backup::keep_renewing(api.clone()));
     tokio::spawn(daily_backups::schedule::keep_saving(api.clone()));
     tokio::spawn(collect::watcher::watch(api.clone()));
     tokio::spawn(files::keep_tidy(api.clone()));
@@ -161,6 +163,12 @@ mod contract {
             "get /v1/kinds",
             "get /v1/kinds/{kind}",
             "get /v1/doctor",
+            "get /v1/devices",
+            "post /v1/devices/{name}/block",
+            "post /v1/device-loans/{grant}/revoke",
+            "get /v1/backups/market",
+            "post /v1/backups/market",
+            "post /v1/backups/market/stop",
             "get /v1/agents",
             "post /v1/agents",
             "post /v1/agents/{name}/remove",

@@ -81,6 +81,7 @@ use crate::{
     peer::{
         backlog::Backlog,
         pairing::{Pairings, erase_unconfirmed},
+        platform::Platform,
         relationship::Relationship,
     },
     sharing::{
@@ -124,6 +125,15 @@ pub struct Settings {
     pub kind: NodeKind,
     /// Whether it carries gossip for others.
     pub carrier: bool,
+    pub platform: Platform,
+}
+
+impl Settings {
+    /// The settings of a computer that carries no gossip.
+    #[must_use]
+    pub fn new(name: impl Into<String>, kind: NodeKind) -> Self {
+        Self { name: name.into(), kind, carrier: false, platform: Platform::Computer }
+    }
 }
 
 /// The whole node, without a clock, random source, disk or network.
@@ -388,6 +398,7 @@ impl Live {
         crate::sharing::gift::acceptance::older_home(tx)?;
         crate::record::packing::older_home(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
+        self.settings.platform.adopt(tx)?;
         if self.settings.kind == NodeKind::Vendor {
             listing::take_up(tx)?;
         }

@@ -1,6 +1,8 @@
-//! Exchanges besides lending: data subject rights, standing rules, breach notices, wishes and offers, key changes.
+//! Exchanges besides lending: data subject rights, standing rules, breach notices, wishes and offers, key changes, and
+//! a person's linked devices.
 
 pub mod breach;
+pub mod devices;
 pub mod offers;
 pub(crate) mod peer_entries;
 pub(crate) mod rekey;

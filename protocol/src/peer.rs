@@ -18,6 +18,7 @@ pub mod markets;
 pub mod naming;
 pub mod pairing;
 pub mod petname;
+pub mod platform;
 pub(crate) mod postings;
 pub mod relationship;
 pub(crate) mod relationship_life;

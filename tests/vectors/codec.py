@@ -377,6 +377,7 @@ BODIES = {
     31: Struct(id=ID, wish=Maybe(ID), takes_wish_terms=Bool(), offer=OFFER),
     32: Struct(offer=ID),
     33: Struct(offer=ID, stands=Bool()),
+    34: Enum(Marked=None, State=None, TakeBack=Struct(grant=ID)),
 }
 
 

@@ -1,6 +1,6 @@
-//! Downloading a backup, and the daily backups to a folder.
+//! Downloading a backup, the daily backups to a folder, and the backup at a market.
 
-use crate::{Raw, Time};
+use crate::{Raw, Time, Word};
 
 pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
 pub const BACKUP_TIME_HEADER: &str = "allod-at";
@@ -34,6 +34,28 @@ operations! {
 
     /// Makes no more daily backups. Those in the folder stay until the person removes them.
     POST "/v1/backups/stop" StopBackups -> BackupsJson;
+
+    /// The backup that a market keeps.
+    GET "/v1/backups/market" ShowMarketBackup -> MarketBackupJson;
+
+    /// Stores a backup at this market now, and again after each change. Whoever has the 24 words can fetch and open it.
+    /// If this one fails, nothing changes. Otherwise one at another market is deleted. It is refused for a company.
+    POST "/v1/backups/market" SetMarketBackup(market: String) -> MarketBackupJson;
+
+    /// Stops that, and deletes the backup as soon as its market answers.
+    POST "/v1/backups/market/stop" StopMarketBackup -> MarketBackupJson;
+}
+
+states! {
+    /// How the backup at a market compares with the home.
+    pub enum MarketBackupState {
+        Off = "off",
+        Current = "current",
+        Behind = "behind",
+        Failing = "failing",
+        TooLarge = "too_large",
+        Restored = "restored",
+    }
 }
 
 json_structs! {
@@ -58,6 +80,20 @@ json_structs! {
         holds_lent: bool,
         /// The folder that was used until this home was restored. No backups are made until one is chosen again.
         before_restore: Option<String>,
+        /// The backup at a market, unless there is none.
+        market?: Option<MarketBackupJson>,
+    }
+
+    /// The backup at a market.
+    pub struct MarketBackupJson {
+        /// `off`; `current`; `behind` while a change is on its way; `failing` if the market does not take it;
+        /// `too_large`; or `restored`: this home was restored, and renews nothing until a market is chosen again.
+        state: Word<MarketBackupState> as String,
+        market: Option<String>,
+        /// The time of the backup that is there. It is absent if this home does not know it, or has deleted it.
+        last: Option<Time>,
+        /// The markets that have not yet confirmed the deletion of an earlier backup.
+        deleting: Vec<String>,
     }
 
     /// One backup in the folder.
@@ -66,5 +102,19 @@ json_structs! {
         at: Time,
         /// It is removed from then on, once there is a newer one.
         until: Time,
+    }
+}
+
+impl MarketBackupJson {
+    /// Whether it holds the home as it is, or will in a moment.
+    #[must_use]
+    pub fn is_kept_up(&self) -> bool {
+        matches!(self.state.known(), Some(MarketBackupState::Current | MarketBackupState::Behind))
+    }
+
+    /// The id of the sentence about it, which takes the facts `market` and `kept`.
+    #[must_use]
+    pub fn message(&self) -> String {
+        format!("market-backup-{}", self.state.as_str().replace('_', "-"))
     }
 }

@@ -34,6 +34,7 @@ mod companies;
 mod corrections;
 mod customer_list;
 mod customers;
+mod devices;
 mod domain;
 mod error;
 mod files;
@@ -69,8 +70,8 @@ mod url;
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
     answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, codes::*, collect::*,
-    companies::*, corrections::*, customer_list::*, customers::*, domain::*, error::*, field::*, files::*, gateway::*,
-    gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
-    operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*, route::*, rules::*,
-    selling::*, terms::*, text::*, time::*, today::*, url::*, word::*,
+    companies::*, corrections::*, customer_list::*, customers::*, devices::*, domain::*, error::*, field::*, files::*,
+    gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*,
+    mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*,
+    route::*, rules::*, selling::*, terms::*, text::*, time::*, today::*, url::*, word::*,
 };

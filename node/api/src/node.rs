@@ -108,6 +108,7 @@ impl LimitJson {
 
 json_structs! {
     /// How the node is.
+    #[derive(Default)]
     pub struct StatusJson {
         name: String,
         kind: Word<NodeKind> as String,
@@ -173,6 +174,7 @@ json_structs! {
     }
 
     /// The store.
+    #[derive(Default)]
     pub struct StoreJson {
         engine: String,
         /// In PostgreSQL, those of all shards together, or 0 if this node does not serve now.

@@ -5,7 +5,7 @@ use std::time::Duration;
 pub use allod_protocol::step::command::PairingStage as PairingState;
 use allod_protocol::{
     model::limits::ACCEPT_WITHIN,
-    peer::pairing::invitation::Scanned,
+    peer::{pairing::invitation::Scanned, platform::Platform},
     step::command::{Emoji, InvitationView, PairingView},
 };
 
@@ -30,6 +30,8 @@ operations! {
         ask: Option<PlannedAskJson>,
         /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a `link`.
         app: Option<String>,
+        /// It links another device of the same person, which must accept it with `device` too.
+        device: bool,
     } -> InvitedJson;
 
     /// Recent invitations, without their secrets.
@@ -48,6 +50,8 @@ operations! {
         /// The markets that may be contacted for it. If it names one that is neither here nor ours, the request is
         /// refused with the id `node-markets-not-agreed`, whose fact `markets` lists them, and nobody is contacted.
         markets: Vec<String>,
+        /// It links another device of the same person, which must have invited with `device` too.
+        device: bool,
     } -> PairingJson;
 
     /// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself there.
@@ -121,6 +125,8 @@ json_structs! {
         invitation: String,
         /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text.
         link?: Option<String>,
+        /// It links a device.
+        device?: bool,
         expires: Time,
     }
 
@@ -162,6 +168,8 @@ json_structs! {
         customer?: Option<String>,
         /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
         by_code?: bool,
+        /// It was begun here to link a device.
+        device?: bool = false,
         /// Why it ended.
         error?: Option<serde_json::Value> as Option<ErrorBody> = None,
     }
@@ -185,8 +193,8 @@ json_structs! {
     }
 }
 
-/// The markets that a code names, as requests and sentences write them.
+/// The markets that this platform contacts for a code, as requests and sentences write them.
 #[must_use]
-pub fn invitation_markets(scanned: &Scanned) -> Vec<String> {
-    to_texts(scanned.markets())
+pub fn invitation_markets(scanned: &Scanned, platform: Platform) -> Vec<String> {
+    to_texts(scanned.markets(platform))
 }

@@ -93,6 +93,8 @@ json_structs! {
         self_named?: bool,
         /// It began with a counter code or a chosen offer, so nobody compared the words then.
         by_code?: bool,
+        /// It is another device of the same person, as `GET /v1/devices` lists them.
+        device?: bool = peer.is_device,
         /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
         words?: Vec<String>,
         domain?: Option<DomainJson> = None,

@@ -14,6 +14,7 @@ pub mod books;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod computed;
+pub mod devices;
 pub mod domain;
 pub mod events;
 pub mod files;
@@ -23,6 +24,7 @@ mod grants;
 pub mod imports;
 pub mod index;
 mod log;
+pub mod market_backup;
 pub mod markets;
 pub mod pairing;
 pub mod peers;
@@ -43,12 +45,14 @@ pub fn routes() -> Routes {
     Routes::from([
         asks::routes::routes(),
         breaches::routes(),
+        devices::routes(),
         domain::routes::routes(),
         events::routes(),
         gifts::routes(),
         grants::routes(),
         index::routes(),
         log::routes(),
+        market_backup::routes(),
         markets::routes::routes(),
         pairing::retrying::routes(),
         pairing::routes::routes(),

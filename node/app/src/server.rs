@@ -23,6 +23,7 @@ use std::{
 };
 
 use allod_core::{
+    backup::About,
     event_buffer::EventBuffer,
     failure::Failure,
     kind::KindWord,
@@ -32,6 +33,7 @@ use allod_core::{
 };
 use allod_protocol::{
     model::{refusal::Code, time::Timestamp},
+    peer::platform::Platform,
     step::command::{Answer, Command, Listing, Page},
 };
 use axum::{
@@ -58,9 +60,12 @@ pub struct Proved;
 /// What a computer or a phone provides to the handlers.
 pub struct Host {
     pub system: Arc<dyn System>,
+    pub platform: Platform,
     pub kind: KindWord,
     /// The name of the node's owner.
     pub name: String,
+    /// What a backup says about this node. Its time and counts are not filled in.
+    pub about: About,
     /// The home directory. Only features of computers use it.
     pub home: PathBuf,
     /// The number of this node's shard, if the store is in PostgreSQL.
@@ -147,6 +152,10 @@ impl Api {
 
     pub fn is_company(&self) -> bool {
         self.host.kind == KindWord::Vendor
+    }
+
+    pub fn platform(&self) -> Platform {
+        self.host.platform
     }
 
     pub fn home(&self) -> &Path {

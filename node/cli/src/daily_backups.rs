@@ -1,13 +1,22 @@
-//! The `backups` command, which starts, shows and stops the daily backups.
+//! The `backups` command, which starts, shows and stops the daily backups and the backup at a market.
 
 use std::path::PathBuf;
 
-use allod_api::{BACKUP_KEEP_DAYS_MAX, BackupsJson, Request, ScheduleBackups, ShowBackups, StopBackups};
+use allod_api::{
+    BACKUP_KEEP_DAYS_MAX, BackupsJson, MarketBackupJson, Request, ScheduleBackups, SetMarketBackup, ShowBackups,
+    StopBackups, StopMarketBackup, Text,
+};
 use clap::Subcommand;
 
 use crate::{
     files::absolute,
-    terminal::{Done, Session, arguments::ActionArgs, notes::Notes, row::print_table, screen::say},
+    terminal::{
+        Consent, Done, Session,
+        arguments::ActionArgs,
+        notes::Notes,
+        row::print_table,
+        screen::{notice, say},
+    },
 };
 
 commands! {
@@ -18,25 +27,38 @@ commands! {
 #[derive(Subcommand)]
 pub enum Action {
     Set {
-        folder: PathBuf,
+        #[arg(required_unless_present = "market")]
+        folder: Option<PathBuf>,
+        #[arg(long, value_name = "URL", conflicts_with_all = ["folder", "keep"])]
+        market: Option<String>,
+        #[command(flatten)]
+        consent: Consent,
         #[arg(long, value_name = "DAYS")]
         #[arg(value_parser = clap::value_parser!(u8).range(1..=i64::from(BACKUP_KEEP_DAYS_MAX)))]
         keep: Option<u8>,
     },
-    Stop,
+    Stop {
+        #[arg(long)]
+        market: bool,
+    },
 }
 
 async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
-        Some(Action::Stop) => return session.order(StopBackups::new(), "backups-stopped").await,
-        Some(Action::Set { folder, keep }) => ScheduleBackups { folder: absolute(&folder)?, keep }.to_call(),
+        Some(Action::Stop { market: false }) => return session.order(StopBackups::new(), "backups-stopped").await,
+        Some(Action::Stop { market: true }) => return show_market(&session.answer(StopMarketBackup::new()).await?),
+        Some(Action::Set { market: Some(market), consent, .. }) => return set_market(session, &market, consent).await,
+        Some(Action::Set { folder, keep, .. }) => {
+            ScheduleBackups { folder: absolute(&folder.unwrap_or_default())?, keep }.to_call()
+        }
     };
     let shown = session.answer(call).await?;
+    shown.market.iter().try_for_each(show_market)?;
     if let Some(folder) = &shown.before_restore {
         say(msg!("backups-restored", folder))?;
     }
-    let Some(folder) = &shown.folder else { return say("backups-none") };
+    let Some(folder) = &shown.folder else { return if shown.market.is_some() { Ok(()) } else { say("backups-none") } };
     say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
     print_table(&shown.files, |one| {
         let name = one.file.strip_prefix(folder).unwrap_or(&one.file).trim_start_matches(['/', '\\']);
@@ -56,4 +78,22 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
         say("backups-lent")?;
     }
     say("backup-words")
+}
+
+async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
+    let (market, consent) = (crate::market_server::address(typed)?, consent.required_by_node(session).await?);
+    if consent.has_reader() {
+        notice(msg!("market-backup-who", host = market.host()));
+        notice("market-backup-words");
+    }
+    consent.confirm("market-backup-ask").await?;
+    show_market(&session.answer(SetMarketBackup::new(market.as_str())).await?)?;
+    say(msg!("market-backup-restore-how", market = market.as_str()))
+}
+
+fn show_market(kept: &MarketBackupJson) -> Done {
+    if kept.market.is_some() || kept.deleting.is_empty() {
+        say(msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some())))?;
+    }
+    kept.deleting.iter().try_for_each(|market| say(msg!("market-backup-deleting", market)))
 }

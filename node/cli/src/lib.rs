@@ -50,6 +50,7 @@ mod customer_list;
 mod customers;
 mod daily_backups;
 pub mod demo;
+mod devices;
 mod domain;
 mod events;
 mod files;
@@ -142,5 +143,6 @@ features! {
     events,
     backup,
     daily_backups,
+    devices,
     review,
 }

@@ -17,7 +17,7 @@ use allod_formats::qr;
 use allod_messages::Lang;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    peer::pairing::invitation::read_invitation,
+    peer::{pairing::invitation::read_invitation, platform::Platform},
     step::command::Delivery,
 };
 use clap::{Args, Subcommand};
@@ -51,7 +51,7 @@ commands! {
     Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
 }
 
-#[derive(Args)]
+#[derive(Args, Default)]
 pub struct InviteArgs {
     #[arg(long, value_name = "FILE")]
     png: Option<PathBuf>,
@@ -69,10 +69,12 @@ pub struct InviteArgs {
     request: RequestArgs,
     #[command(flatten)]
     consent: Consent,
+    #[arg(skip)]
+    is_device: bool,
 }
 
 /// The ask that goes to whoever pairs.
-#[derive(Args)]
+#[derive(Args, Default)]
 pub struct RequestArgs {
     #[arg(long = "ask", value_name = "PATH", requires = "purpose")]
     needed: Vec<String>,
@@ -121,6 +123,7 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
         customer: args.customer.clone(),
         ask: args.request.json()?,
         app: args.app.clone(),
+        device: args.is_device,
     };
     let consent = args.consent.required_by_node(session).await?;
     // The status tells from where an invitation can be used. Only a reader is told that.
@@ -129,7 +132,7 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
     let reach = status.and_then(|status| status.reach.known());
     if for_here && consent.is_asked() {
         if choose_role().await? == PairingRole::Accept {
-            return accept(session, AcceptArgs::default()).await;
+            return accept(session, AcceptArgs { is_device: args.is_device, ..AcceptArgs::default() }).await;
         }
         for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
@@ -140,6 +143,14 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
     or_give_up(session, shown.and_then(|()| still_read().map_err(unseen))).await?;
     let view = await_stage(session, &answer.id, PairingState::Open, None).await?;
     compare(session, &answer.id, view, consent).await
+}
+
+/// Links another device: shows a code, or takes the one that it shows.
+pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> Done {
+    if text.is_empty() {
+        return invite(session, InviteArgs { consent, is_device: true, ..InviteArgs::default() }).await;
+    }
+    accept(session, AcceptArgs { text, consent, is_device: true, ..AcceptArgs::default() }).await
 }
 
 /// How to pair when this computer can't be reached.
@@ -190,13 +201,15 @@ fn show_invitation(args: &InviteArgs, answer: &InvitedJson, for_here: bool, reac
     if is_json() {
         return print_json(&ShownInvitationJson { invitation, link, expires: answer.expires });
     }
-    let how = translate(msg!("invite-how", expires = answer.expires));
+    let how =
+        translate(msg!(if args.is_device { "devices-invite-how" } else { "invite-how" }, expires = answer.expires));
     let mut said = format!("{text}\n\n{how}\n");
     let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
     for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
         said.extend([&translate(id), "\n"]);
     }
-    if link.is_some() && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
+    if (link.is_some() || args.is_device) && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty())
+    {
         said.extend([&translate("code-no-phones"), "\n"]);
     }
     pictures.show(said, "invite-too-small")
@@ -214,6 +227,8 @@ pub struct AcceptArgs {
     moved: Option<String>,
     #[command(flatten)]
     consent: Consent,
+    #[arg(skip)]
+    is_device: bool,
 }
 
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
@@ -233,13 +248,13 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     }
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(&text, consent).await?;
-    let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets);
+    let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets).device(args.is_device);
     let view = session.call_within(request, PAIRING_DEADLINE).await?;
     remark("accept-calling");
     let id = view.id.clone();
     give_up_on_interrupt(session, &id);
     let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
-    if !is_json() {
+    if !is_json() && !args.is_device {
         recall_missed(session).await;
     }
     compare(session, &id, view, consent).await
@@ -247,7 +262,8 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
 async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
-    let markets = read_invitation(text).map(|scanned| invitation_markets(&scanned)).unwrap_or_default();
+    let markets =
+        read_invitation(text).map(|scanned| invitation_markets(&scanned, Platform::Computer)).unwrap_or_default();
     if markets.is_empty() {
         return Ok(markets);
     }
@@ -381,6 +397,9 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
             if view.by_code {
                 notice("pairing-by-code");
             }
+            if view.device {
+                notice("devices-warning");
+            }
         }
         let (question, refusal) = if view.by_code {
             ("pairing-by-code-ask", Refusal::CodeDeclined {})
@@ -407,6 +426,10 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         by_code: view.by_code.then_some(true),
     })?;
     let peer = view.peer.as_text();
+    if view.device {
+        warn_of_others(&view);
+        return say(msg!("devices-paired", peer));
+    }
     print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(&view);
     if view.by_code {

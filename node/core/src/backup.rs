@@ -13,22 +13,24 @@
 use std::io::{self, Read, Write};
 
 use allod_crypto::{
-    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, SecretKey,
+    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, SecretKey, Vault,
     backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
     limits::BACKUP_PART_MAX_BYTES,
     seal::SEAL_OVERHEAD_BYTES,
 };
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
-    step::store::{KEY_MAX_BYTES, Row},
+    step::store::{KEY_MAX_BYTES, Row, StoreFault, View},
 };
 use zeroize::Zeroizing;
 
 use crate::{
     kind::KindWord,
-    limits::{CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
+    limits::{BACKUP_PAGE_ROWS, CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
 };
 
+/// Where a person's computer listens at first, also if it is restored from a phone's backup: only on this machine.
+pub const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 /// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The tags of a row and of the final count.
@@ -57,6 +59,15 @@ pub struct About {
     pub records: u64,
     /// The number of paired peers.
     pub peers: u64,
+}
+
+impl About {
+    /// That of a node with the settings of a person's new computer, before its time and counts are known.
+    #[must_use]
+    pub fn new(node: String, name: String, kind: KindWord) -> Self {
+        let (at, listen) = (Timestamp::default(), Some(LISTEN_HERE.map(str::to_owned).to_vec()));
+        Self { at, node, name, kind, carry: None, listen, announce: Vec::new(), records: 0, peers: 0 }
+    }
 }
 
 /// A backup that is being written.
@@ -148,6 +159,45 @@ impl<'r, W: Write> BackupWriter<'r, W> {
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
     }
+}
+
+/// Why a backup could not be written.
+#[derive(Debug, thiserror::Error)]
+pub enum WriteError {
+    #[error("{0}")]
+    Store(#[from] StoreFault),
+    #[error("{0}")]
+    File(#[from] io::Error),
+}
+
+/// Writes a whole backup, and returns the writer and the backup's size in bytes.
+pub fn write<W: Write>(
+    out: W,
+    about: &About,
+    view: &dyn View,
+    vault: &Vault,
+    rng: &mut dyn CryptoRng,
+) -> Result<(W, u64), WriteError> {
+    let mut writer = BackupWriter::begin(out, vault.backup_key(), about, &vault.to_bytes(rng), rng)?;
+    for row in rows_of(view) {
+        let (key, value) = row?;
+        writer.row(&key, &value)?;
+    }
+    Ok(writer.end()?)
+}
+
+/// All rows in key order, read page by page.
+pub fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
+    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
+    std::iter::from_fn(move || {
+        if page.len() == 0 {
+            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
+                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
+                Err(fault) => return Some(Err(fault)),
+            }
+        }
+        page.next().map(Ok)
+    })
 }
 
 /// Why a backup cannot be read.
@@ -347,7 +397,7 @@ fn read_up_to(input: &mut dyn Read, length: usize) -> io::Result<Vec<u8>> {
 
 #[cfg(test)]
 mod tests {
-    use allod_crypto::{Protection, Vault};
+    use allod_crypto::Protection;
     use allod_platform::rng;
     use allod_protocol::model::limits::ENTRY_MAX_BYTES;
 

@@ -19,12 +19,24 @@ const KEPT_MAX: usize = 128;
 /// Changes of records that are remembered. Reading more one by one takes longer than filling a large index anew.
 const RECORDS_MAX: usize = 16_384;
 
+/// The tables of a person's records, loans and relationships. A removal ends with a job, which replaces a key.
+const OWN_TABLES: [Table; 7] = [
+    Table::Records,
+    Table::RecordPacks,
+    Table::Grants,
+    Table::Suspended,
+    Table::Relationships,
+    Table::Devices,
+    Table::Jobs,
+];
+
 /// The relationships and records that changed last.
 #[derive(Default)]
 pub struct Changes {
     kept: Mutex<ChangeLog>,
     feed: watch::Sender<()>,
     shared: watch::Sender<()>,
+    own: watch::Sender<()>,
 }
 
 #[derive(Default)]
@@ -78,6 +90,9 @@ impl Changes {
         if writes_to(&[Table::Agreed, Table::Unpublished]) {
             self.shared.send_replace(());
         }
+        if writes_to(&OWN_TABLES) {
+            self.wake_own();
+        }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = writes_to(&[Table::Entries]);
         for (key, _) in batch.writes() {
@@ -110,6 +125,16 @@ impl Changes {
     /// Wakes its holder after each commit that changes or adopts one of the items that a company's shards share.
     pub fn shared(&self) -> watch::Receiver<()> {
         self.shared.subscribe()
+    }
+
+    /// Wakes its holder after each commit that may have changed a record, a loan or a relationship, and when the node
+    /// is unlocked.
+    pub fn own(&self) -> watch::Receiver<()> {
+        self.own.subscribe()
+    }
+
+    pub fn wake_own(&self) {
+        self.own.send_replace(());
     }
 
     pub fn wake_feed(&self) {

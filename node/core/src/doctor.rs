@@ -22,6 +22,14 @@ impl Check {
         Self { name, ok: false, id, facts: Vec::new() }
     }
 
+    /// The result of verifying this many entries of the logs.
+    pub fn of_logs(entries: u64, gaps: u64) -> Self {
+        match gaps {
+            0 => Self::ok("logs", "doctor-logs-ok").number("entries", entries),
+            _ => Self::bad("logs", "doctor-logs-gaps").number("entries", entries).number("gaps", gaps),
+        }
+    }
+
     pub fn text(mut self, name: &'static str, text: impl Into<String>) -> Self {
         self.facts.push((name, Fact::Text(text.into())));
         self

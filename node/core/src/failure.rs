@@ -207,6 +207,8 @@ allod_protocol::refusals! {
     SilentAtMarkets { markets: Text } = "node-markets-inviter-silent", Unreachable;
     /// With this and the next, nobody answered, and the code names neither a public address nor a market.
     InviterNeedsMarket { } = "node-markets-inviter-needs", Unreachable;
+    /// A phone was given a code that names no market.
+    CodeNotForPhones { } = "node-markets-code-not-for-phones", Unreachable;
     CodeNeedsMarket { } = "node-markets-code-needs", Unreachable;
     MarketNotAllowed { market: Text } = "node-markets-not-allowed", Declined;
     MarketUnreachable { market: Text } = "node-markets-unreachable", Unreachable;
@@ -370,6 +372,15 @@ allod_protocol::refusals! {
     BackupNewer { path: Text, version: Number } = "node-backup-newer", Failed;
     BackupDamaged { path: Text } = "node-backup-damaged", Damaged;
     BackupWrongPhrase { path: Text } = "node-backup-wrong-phrase", Locked;
+    NoMarketBackup { market: Text } = "node-no-market-backup", NotFound;
+    /// The market's program is too old to keep backups.
+    MarketKeepsNoBackups { market: Text } = "node-market-keeps-no-backups", Declined;
+    MarketBackupTooLarge { market: Text, mib: Number } = "node-market-backup-too-large", TooLarge;
+    /// A company's backup holds what its customers lend.
+    MarketBackupOfCompany { } = "node-market-backup-of-company", Usage;
+    /// A company's backup was to be restored on a phone.
+    CompanyOnPhone { } = "node-company-on-phone", Usage;
+    DevicesOfCompany { } = "node-devices-of-company", Usage;
     BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
 
     Internal { what: Text } = "node-internal", Failed;

@@ -5,7 +5,7 @@
 //!   into a sentence.
 //! - [`commit`] makes the engine's steps durable, and [`changes`] and [`event_buffer`] tell others about them.
 //! - [`gate`] and [`lease`] say whether a caller may be answered.
-//! - [`backup`] reads and writes backups.
+//! - [`vault`] opens and protects a vault. [`backup`] reads and writes backups, and [`restore`] fills a store from one.
 //! - [`index`] offers search and SQL over the node's own records, and [`finance`] prepares sums from them.
 //! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of countries.
 //! - [`domain_file`] checks a domain's keys, and [`market`] calls markets.
@@ -34,5 +34,9 @@ pub mod lease;
 pub mod limits;
 pub mod log_limiter;
 pub mod market;
+pub mod memory_store;
+pub mod own_name;
 pub mod passphrase;
+pub mod restore;
 pub mod system;
+pub mod vault;

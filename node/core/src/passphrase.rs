@@ -4,6 +4,11 @@ use std::collections::BTreeSet;
 
 use zeroize::Zeroizing;
 
+use crate::{
+    failure::{Failure, NodeRefusal},
+    limits::PASSPHRASE_MAX_BYTES,
+};
+
 /// Whether it is short, repetitive, or little more than one of the commonest choices. A thief of the vault's file tries
 /// those first.
 #[must_use]
@@ -23,4 +28,32 @@ pub fn is_weak(passphrase: &str) -> bool {
 #[must_use]
 pub fn suggestion() -> String {
     allod_crypto::Phrase::suggest_passphrase(&mut allod_platform::rng())
+}
+
+/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
+/// Nor may it be easy to guess.
+pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
+    if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
+        Err(bad(&passphrase))
+    } else if is_weak(&passphrase) {
+        Err(NodeRefusal::WeakPassphrase { suggestion: suggestion() }.into())
+    } else {
+        Ok(passphrase)
+    }
+}
+
+#[must_use]
+pub fn has_valid_length(passphrase: &str) -> bool {
+    (1..=PASSPHRASE_MAX_BYTES).contains(&passphrase.len())
+}
+
+/// The refusal of a passphrase that is empty, too long, or has several lines.
+#[must_use]
+pub fn bad(passphrase: &str) -> Failure {
+    let fault = match passphrase.len() {
+        0 => "empty",
+        length if length > PASSPHRASE_MAX_BYTES => "long",
+        _ => "lines",
+    };
+    NodeRefusal::BadPassphrase { fault: fault.to_owned(), most: PASSPHRASE_MAX_BYTES as u64 }.into()
 }

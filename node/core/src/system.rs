@@ -79,6 +79,12 @@ pub trait Environment: Send + Sync + 'static {
 
     /// Prepares calls to one server, and contacts nobody yet. `None` if this route can't be used.
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;
+
+    /// Whether this is the phone's app as a server on the same machine provides it. Only then may a code name a market
+    /// on this machine.
+    fn is_local_trial(&self) -> bool {
+        false
+    }
 }
 
 impl dyn Environment {

@@ -146,10 +146,7 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
             Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
         }
     }
-    match gaps {
-        0 => Check::ok(NAME, "doctor-logs-ok").number("entries", entries),
-        _ => Check::bad(NAME, "doctor-logs-gaps").number("entries", entries).number("gaps", gaps),
-    }
+    Check::of_logs(entries, gaps)
 }
 
 fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) -> Check {

@@ -369,6 +369,7 @@ impl Running {
             Order::Unlock { open, done } => {
                 let opened = if self.machine.is_none() { self.open(open) } else { Ok(()) };
                 self.driver.event_buffer.changes.wake_feed();
+                self.driver.event_buffer.changes.wake_own();
                 return tell(done, opened.map(Ok));
             }
             Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),

@@ -70,8 +70,8 @@ impl Machine for Host {
 /// Returns the [`MakeOpener`] for a home with these settings.
 #[must_use]
 pub fn make_opener(settings: &Settings) -> MakeOpener {
-    let settings =
-        engine::Settings { name: settings.name.clone(), kind: settings.kind.into_kind(), carrier: settings.carries() };
+    let plain = engine::Settings::new(&settings.name, settings.kind.into_kind());
+    let settings = engine::Settings { carrier: settings.carries(), ..plain };
     Arc::new(move |vault| {
         let settings = settings.clone();
         Box::new(move |view, now, rng| {

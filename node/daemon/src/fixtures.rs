@@ -225,6 +225,7 @@ impl Machine for Puppet {
 /// A connected peer.
 pub fn peer(name: &str, state: PeerState) -> PeerView {
     PeerView {
+        is_device: false,
         id: RelationshipId::from_bytes([7; 16]),
         peer: name.to_owned(),
         kind: None,

@@ -10,6 +10,7 @@ use allod_core::{
 };
 use allod_protocol::{
     model::time::Now,
+    peer::platform::Platform,
     step::command::{Answer, AnyCommand, AnyOutput},
 };
 use axum::http::Extensions;
@@ -23,7 +24,9 @@ pub fn api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
     extensions.insert(Arc::clone(&node));
     extensions.insert(Arc::clone(&company));
     Api::new(Host {
+        platform: Platform::Computer,
         kind: node.settings.kind,
+        about: allod_home::backup::about(&node.settings),
         name: node.settings.name.clone(),
         home: node.home.clone(),
         shard: node.shard.as_ref().map(|shard| shard.number()),

@@ -9,15 +9,17 @@ use std::{
     path::Path,
 };
 
+pub use allod_core::backup::WriteError;
 use allod_core::{
-    backup::{About, BackupWriter},
+    backup::{self, About},
     failure::{Failure, NodeRefusal},
-    limits::BACKUP_PAGE_ROWS,
 };
 use allod_crypto::Vault;
 use allod_platform::file::shown;
-use allod_protocol::step::store::{Row, StoreFault, View};
+use allod_protocol::step::store::View;
 use rand_core::CryptoRng;
+
+use crate::config::Settings;
 
 /// A backup that nobody has fetched yet.
 #[derive(Debug)]
@@ -28,13 +30,11 @@ pub struct BackupFile {
     pub about: About,
 }
 
-/// Why a backup could not be written.
-#[derive(Debug, thiserror::Error)]
-pub enum WriteError {
-    #[error("{0}")]
-    Store(#[from] StoreFault),
-    #[error("{0}")]
-    File(#[from] io::Error),
+/// What a backup keeps of these settings.
+#[must_use]
+pub fn about(settings: &Settings) -> About {
+    let Settings { node, name, kind, carry, listen, announce, .. } = settings.clone();
+    About { carry, listen: Some(listen), announce, ..About::new(node, name, kind) }
 }
 
 /// The failure for a backup file that could not be created or written.
@@ -55,33 +55,14 @@ pub fn make(
     vault: &Vault,
     rng: &mut dyn CryptoRng,
 ) -> Result<BackupFile, WriteError> {
-    let mut writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(rng), rng)?;
-    for row in rows_of(view) {
-        let (key, value) = row?;
-        writer.row(&key, &value)?;
-    }
-    let (mut file, size_bytes) = writer.end()?;
+    let (mut file, size_bytes) = backup::write(file, &about, view, vault, rng)?;
     file.rewind()?;
     Ok(BackupFile { file, size_bytes, about })
 }
 
-/// All rows in key order, read page by page.
-pub(crate) fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
-    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
-    std::iter::from_fn(move || {
-        if page.len() == 0 {
-            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
-                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
-                Err(fault) => return Some(Err(fault)),
-            }
-        }
-        page.next().map(Ok)
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use allod_core::{backup::ClosedBackup, kind::KindWord};
+    use allod_core::{backup::ClosedBackup, kind::KindWord, limits::BACKUP_PAGE_ROWS};
     use allod_crypto::Protection;
     use allod_platform::rng;
     use allod_protocol::{

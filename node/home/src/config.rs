@@ -12,7 +12,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
+pub use allod_core::own_name::own_name;
 use allod_core::{
+    backup::LISTEN_HERE,
     failure::{Failure, NodeRefusal},
     kind::KindWord,
     limits::CONFIG_MAX_BYTES,
@@ -32,7 +34,6 @@ use serde::{
     Deserialize, Deserializer,
     de::{DeserializeOwned, Error},
 };
-use unicode_normalization::UnicodeNormalization;
 
 pub use self::{ports::Ports, postgres::PostgresSettings};
 
@@ -44,8 +45,6 @@ pub const STORE: &str = "store";
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program writes, and the newest that it reads. Format 1 has no packs.
 pub const FORMAT: u32 = 2;
-/// A person's new node listens on loopback only, at ports that the system chooses once.
-const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 
 /// The end of a company's settings file.
 const GATEWAY_EXAMPLE: &str = "
@@ -146,14 +145,6 @@ fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
     let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
     let there: Vec<String> = there.cloned().collect();
     if there.is_empty() { listen.to_vec() } else { there }
-}
-
-/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log with an invalid one.
-#[must_use]
-pub fn own_name(text: &str) -> Option<String> {
-    let name: String = text.trim().nfc().collect();
-    let is_one = (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
-    is_one.then_some(name)
 }
 
 fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {

@@ -12,6 +12,8 @@ use std::{
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::SOCKET,
+    own_name::{node_id, node_name},
+    vault::normalized,
 };
 use allod_crypto::{Protection, Vault};
 use allod_network::ports;
@@ -20,7 +22,7 @@ use allod_platform::{
     home::{self, Home, WithPath, create_directory, replace_file, sync_directory},
     local_socket, rng,
 };
-use allod_protocol::{model::limits::PETNAME_MAX_BYTES, peer::petname::is_own_name, step::command::NodeKind};
+use allod_protocol::step::command::NodeKind;
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
@@ -139,7 +141,7 @@ fn make(
 ) -> io::Result<Initialised> {
     let settings = Settings::new(node_id(rng), name, kind.into(), ports::free(rng));
     Unfinished::furnish(dir, &settings)?;
-    let normalized = passphrase.map(super::vault_file::normalized);
+    let normalized = passphrase.map(normalized);
     let protection = normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes()));
     let (vault, phrase) = Vault::create(protection, rng);
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng))?;
@@ -187,19 +189,6 @@ fn made_in(dir: &Path) -> Vec<PathBuf> {
     let files = FILES.iter().chain([&MARK]).map(|file| dir.join(file));
     let files = files.flat_map(|file| [home::unfinished(&file), file]);
     DIRECTORIES.iter().map(|directory| dir.join(directory)).chain(files).collect()
-}
-
-fn node_name(name: &str) -> Result<String, Failure> {
-    // Peers use this name as our petname, and would have to change an invalid one.
-    let name = config::own_name(name).filter(|name| is_own_name(name));
-    Ok(name.ok_or(NodeRefusal::BadName { most: PETNAME_MAX_BYTES as u64 })?)
-}
-
-/// Draws eight Base32 characters that distinguish this home from the owner's others.
-pub(super) fn node_id(rng: &mut dyn CryptoRng) -> String {
-    let mut bytes = [0; 5];
-    rng.fill_bytes(&mut bytes);
-    data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
 }
 
 /// Checks that the path is short enough for a socket.

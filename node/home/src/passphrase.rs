@@ -9,10 +9,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
+pub use allod_core::passphrase::checked;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::PASSPHRASE_MAX_BYTES,
-    passphrase::{is_weak, suggestion},
+    passphrase::{bad, has_valid_length},
 };
 use allod_crypto::ProtectionKind;
 use allod_platform::{file::shown, service};
@@ -97,37 +98,13 @@ pub(crate) fn read_secret(path: &Path, size_max_bytes: usize) -> io::Result<Zero
     Ok(bytes)
 }
 
-/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
-/// Nor may it be easy to guess.
-pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
-    if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
-        Err(bad(&passphrase))
-    } else if is_weak(&passphrase) {
-        Err(NodeRefusal::WeakPassphrase { suggestion: suggestion() }.into())
-    } else {
-        Ok(passphrase)
-    }
-}
-
-fn has_valid_length(passphrase: &str) -> bool {
-    (1..=PASSPHRASE_MAX_BYTES).contains(&passphrase.len())
-}
-
-fn bad(passphrase: &str) -> Failure {
-    let fault = match passphrase.len() {
-        0 => "empty",
-        length if length > PASSPHRASE_MAX_BYTES => "long",
-        _ => "lines",
-    };
-    NodeRefusal::BadPassphrase { fault: fault.to_owned(), most: PASSPHRASE_MAX_BYTES as u64 }.into()
-}
-
 #[cfg(test)]
 mod tests {
+    use allod_core::vault::normalized;
     use allod_protocol::model::refusal::Code;
 
     use super::*;
-    use crate::{fixtures::past_the_lock, vault_file::normalized};
+    use crate::fixtures::past_the_lock;
 
     fn file(bytes: &[u8]) -> tempfile::NamedTempFile {
         let file = tempfile::NamedTempFile::new().unwrap();

@@ -15,11 +15,13 @@ use std::{
     time::{Duration, Instant},
 };
 
+pub use allod_core::vault::{Key, protect};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::{FILES_AWAITED, VAULT_MAX_BYTES},
+    vault,
 };
-use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
+use allod_crypto::{LockedVault, Vault};
 use allod_platform::{
     file::shown,
     home::{Pinned, WithPath, open_file, replace_file},
@@ -28,22 +30,12 @@ use allod_platform::{
 };
 use allod_store::postgres::Shard;
 use rand_core::CryptoRng;
-use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
 
 use crate::config::Settings;
 
 /// The file's name in the home.
 pub const FILE: &str = crate::config::VAULT;
-
-/// The secret that opens a vault.
-pub enum Key {
-    Passphrase(Zeroizing<String>),
-    /// The 24 words, as they were typed.
-    Phrase(Zeroizing<String>),
-    /// No secret, for a vault without a passphrase.
-    None,
-}
 
 /// A home's vault file.
 pub struct VaultFile {
@@ -101,10 +93,7 @@ impl VaultFile {
             }
             None => self.read_file()?,
         };
-        Vault::read(&bytes).map_err(|error| match error {
-            VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
-            VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
-        })
+        vault::read(&bytes)
     }
 
     fn read_file(&self) -> Result<Zeroizing<Vec<u8>>, Failure> {
@@ -128,29 +117,7 @@ impl VaultFile {
 
     /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
     pub fn open(&self, key: &Key) -> Result<Vault, Failure> {
-        let locked = self.read()?;
-        let (opened, wrong) = match key {
-            Key::Passphrase(_) if locked.protection() == ProtectionKind::None => {
-                return Err(NodeRefusal::NoPassphraseSet {}.into());
-            }
-            Key::None if locked.protection() == ProtectionKind::Passphrase => {
-                return Err(NodeRefusal::NoPassphrase {}.into());
-            }
-            Key::Passphrase(passphrase) => {
-                let passphrase = normalized(passphrase);
-                (locked.unlock_passphrase(passphrase.as_bytes()), NodeRefusal::WrongPassphrase {})
-            }
-            Key::Phrase(words) => {
-                let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
-                (locked.unlock_phrase(&phrase), NodeRefusal::WrongPhrase {})
-            }
-            Key::None => (locked.unlock_open(), NodeRefusal::VaultDamaged {}),
-        };
-        opened.map_err(|error| match error {
-            UnlockError::Wrong => wrong.into(),
-            UnlockError::Damaged => NodeRefusal::VaultDamaged {}.into(),
-            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
-        })
+        key.open(&self.read()?)
     }
 
     /// Replaces the file atomically and durably.
@@ -200,24 +167,6 @@ impl VaultFile {
         }
         Ok(Pinned::with_content(&self.path).ok())
     }
-}
-
-/// Sets the vault's passphrase, or none. Takes a quarter of a second.
-pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
-    let normalized = passphrase.map(normalized);
-    vault.set_passphrase(
-        normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes())),
-        rng,
-    );
-}
-
-/// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
-#[must_use]
-pub(crate) fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
-    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
-    let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
-    normalized.extend(passphrase.nfc());
-    normalized
 }
 
 #[cfg(test)]

@@ -52,6 +52,7 @@ pub(crate) struct Server {
     requests: Pool,
     watched: Pool,
     bodies: Pool,
+    backup_bodies: Pool,
     turns: Turns,
 }
 
@@ -89,6 +90,7 @@ impl Server {
             proofs: Proofs::new(limits::CHECKS_A_DAY),
             requests: Pool::new(limits::REQUESTS),
             bodies: Pool::new(limits::BODY_BYTES),
+            backup_bodies: Pool::new(limits::BACKUP_BODY_BYTES),
             turns: Turns::new(),
         }
     }
@@ -166,8 +168,12 @@ impl Server {
         response
     }
 
-    /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body holds none.
     async fn receive(&self, body: Incoming, most_bytes: usize, from: Address) -> Answer<Held> {
+        Self::receive_in(&self.bodies, body, most_bytes, from).await
+    }
+
+    /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body holds none.
+    async fn receive_in(bodies: &Pool, body: Incoming, most_bytes: usize, from: Address) -> Answer<Held> {
         if body.size_hint().lower() > most_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
@@ -181,7 +187,7 @@ impl Server {
                 }
                 if size > SMALL_BODY_BYTES.max(held.bytes.capacity()) {
                     let capacity = (2 * size).min(most_bytes);
-                    held.shares.push(self.bodies.take(Some(from), capacity - held.bytes.capacity())?);
+                    held.shares.push(bodies.take(Some(from), capacity - held.bytes.capacity())?);
                     held.bytes.reserve_exact(capacity - held.bytes.len());
                 }
                 held.bytes.extend_from_slice(&chunk);

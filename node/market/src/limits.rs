@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_core::market::json::BACKUP_MAX_BYTES;
 use allod_protocol::model::limits::{self, KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
 
 /// A bound that a refusal names, and that `GET /v1/market` lists.
@@ -92,10 +93,26 @@ listed! {
     WATCHED_BOXES: "watched_boxes" = 262_144;
     /// The large bodies that are on their way in or out.
     BODY_BYTES: "body_bytes" = 64 << 20;
+    /// One backup. Backups count against none of the limits above but the requests, so they crowd out no revocation.
+    BACKUP_BYTES: "backup_bytes" = BACKUP_MAX_BYTES as u64;
+    /// The backups that one address stores in one UTC day, and again those that it fetches.
+    BACKUP_BYTES_A_DAY: "backup_bytes_a_day" = 128 << 20;
+    /// The new backups of one address in one UTC day, and their bytes with the growth of its older ones.
+    BACKUPS_A_DAY: "backups_a_day" = 100;
+    BACKUP_GROWTH_A_DAY: "backup_growth_a_day" = 16 << 20;
+    /// The backups that are on their way in or out.
+    BACKUP_BODY_BYTES: "backup_body_bytes" = 96 << 20;
 }
 
 /// The name of the limit that the operator's size setting and the disk make.
 pub const SIZE_BYTES: &str = "size_bytes";
+/// The name of the limit on all backups together. They may fill this part of the operator's size, beside that size.
+pub const BACKUPS_SIZE_BYTES: &str = "backups_size_bytes";
+pub const BACKUPS_SHARE: u64 = 4;
+/// Backups leave this much of the disk free, so that they never make the market count as full.
+pub const BACKUP_DISK_RESERVE_BYTES: u64 = 4 * DISK_RESERVE_BYTES;
+/// A backup that nobody renews is removed after this, which is a year and a month.
+pub const BACKUP_LIFE: Duration = Duration::from_secs(396 * 86_400);
 /// One address gets at most this part of what all callers share.
 pub const SHARES: u64 = 8;
 /// A stored message or a frame weighs at least this, which bounds their number too.

@@ -116,7 +116,8 @@ fn connections() -> Limit {
 
 fn about(config: &Config, gossip: Option<&Gossip>) -> About {
     let size = Limit { name: limits::SIZE_BYTES, most: config.size_max_bytes };
-    let limits = limits::LISTED.iter().chain([&size]);
+    let backups = Limit { name: limits::BACKUPS_SIZE_BYTES, most: config.size_max_bytes / limits::BACKUPS_SHARE };
+    let limits = limits::LISTED.iter().chain([&size, &backups]);
     let limits = limits.map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most)).collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
     About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip }

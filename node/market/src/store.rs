@@ -3,6 +3,7 @@
 //! Callers send closures. The thread takes all that wait, answers those that only look, and runs the others in one
 //! transaction. Their answers leave after its commit, so nobody is told or shown what a crash could undo.
 
+mod backups;
 mod bans;
 mod boards;
 mod boxes;

@@ -12,7 +12,10 @@ use crate::{
     domain::identity,
     framework::{
         Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Select, Tab, TextArea,
-        back_to_company, bdi, company_path, marked, mention_own, mentioned, news, own_details, parts::*, tally, time,
+        back_to_company, bdi, company_path, marked, mention_own, mentioned, news, own_details,
+        parts::*,
+        tally, time,
+        writing::{dates_read, write},
     },
     terms,
 };
@@ -89,9 +92,11 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
         return Ok(terms_first);
     }
     let things = things(ask, &detail.values);
-    let missing = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
     let is_answer = |selector: &str| parts(selector).0 == "answer";
-    let (uncomputed, missing): (Vec<_>, Vec<_>) = missing.into_iter().partition(|selector| is_answer(selector));
+    let mut uncomputed = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
+    uncomputed.retain(|selector| is_answer(selector));
+    // A phone is not there to be asked.
+    let is_impossible = ask.mode == Mode::Reference && context.is_phone();
     let mine = own_details(&context).await?;
     let how_connected = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
     context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
@@ -106,25 +111,25 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
             p.soft { (identity(&view)) " " (msg!(how_connected, day = locale().day(&view.since))) }
         }
         (crate::rules::flags(&detail.flags))
-        (missing_fields(&context, &id, missing, &detail, &mine))
         (context.section(Section::Uncomputed(&uncomputed)).await?)
         (context.form(format!("/asks/{id}"), html! {
             fieldset.part {
                 (legend("page-ask-marked"))
                 div.asked {
                     @for (place, (thing, needed)) in things.iter().enumerate() {
-                        (item(ask, place, thing, *needed, sent))
+                        (item(&detail, &mine, place, (thing, *needed), sent))
                     }
                 }
                 @if detail.values.iter().any(|value| is_answer(&value.path)) {
                     (aside("answers-leaving"))
                 }
             }
-            (until(ask, sent))
+            @if is_impossible { (remark("reference-on-phone")) } @else { (until(ask, sent)) }
+            (context.section(Section::Lending(&view)).await?)
             @if let Some(under) = &detail.under { (terms::going_with(under, peer)) }
             (remark(say_about("page-ask-may-remember", peer)))
             div.actions {
-                button.counts { (say("page-ask-lend")) }
+                button.counts disabled[is_impossible] { (say("page-ask-lend")) }
                 (refusal(&context, &id, peer))
             }
         }))
@@ -145,9 +150,17 @@ fn refusal(context: &PageContext, id: &str, peer: &str) -> Markup {
     }
 }
 
-/// Renders a thing's checkbox. It starts ticked only if the thing is required, has a value and is not sensitive.
-fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool, sent: Option<&FormData>) -> Markup {
-    let peer = &ask.peer;
+/// Renders a thing's checkbox, and fields for what it lacks. It starts ticked only if the thing is required and not
+/// sensitive, and if the person has typed, or will type, all that it would lend.
+fn item(
+    detail: &AskDetailJson,
+    mine: &[FieldJson],
+    place: usize,
+    (thing, needed): (&Thing, bool),
+    sent: Option<&FormData>,
+) -> Markup {
+    let (ask, peer) = (&detail.ask, &detail.ask.peer);
+    let missing = Vec::from_iter(thing.selectors.iter().filter(|selector| is_missing(detail, selector)));
     let name = html! {
         (bdi(&thing.label)) " "
         @if needed { (bold("page-ask-needed")) } @else { span { (say("page-ask-choice")) } }
@@ -159,41 +172,38 @@ fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool, sent: Option<&
         @if !needed && !benefit.is_empty() { " " (msg!("page-ask-benefit", peer, benefit)) }
     };
     let selectors = thing.selectors.join(" ");
-    let starts_ticked = needed && !thing.value.is_empty() && !thing.is_delicate();
-    Choice::checkbox("lend", &format!("thing{place}"), &selectors)
-        .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
-        .thing(name, marked_value(&thing.value), unticked)
-}
-
-/// Renders a form for requested fields that have no value yet. Saving it lends nothing. A similar value that is stored
-/// under another name is filled in.
-fn missing_fields(
-    context: &PageContext,
-    id: &str,
-    mut fields: Vec<&str>,
-    detail: &AskDetailJson,
-    mine: &[FieldJson],
-) -> Markup {
-    fields.retain(|selector| !selector.contains("/*/"));
-    if fields.is_empty() {
-        return html! {};
-    }
-    let is_needed = |field: &&str| detail.ask.selectors.iter().any(|asked| asked.selector == *field && asked.required);
-    let like = |field: &str| {
-        let (kind, _, name) = parts(field);
-        let own_address = mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
-        let alike = detail.alike.iter().find(|like| like.selector == field);
-        alike.map(|like| &like.value).or(own_address.map(|own| &own.value)).map_or("", Text::as_text)
-    };
+    let has_value = !thing.value.is_empty() || !missing.is_empty();
+    let is_guessed = missing.iter().any(|field| !similar(detail, mine, field).is_empty());
+    let starts_ticked = needed && has_value && !is_guessed && !thing.is_delicate();
+    let value = if thing.value.is_empty() && has_value { Markup::default() } else { marked_value(&thing.value) };
     html! {
-        details open[fields.iter().any(is_needed)] {
-            summary { span { (msg!("page-ask-missing", things = mention_own(&fields))) } }
-            (context.opened_form(format!("/set/again?then=/asks/{id}"), html! {
-                @for field in fields { (Field::text(field, bdi(&selector_label(&locale(), field)), like(field))) }
-                (submit("page-save"))
-            }))
+        (Choice::checkbox("lend", &format!("thing{place}"), &selectors)
+            .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
+            .thing(name, value, unticked))
+        @if !missing.is_empty() {
+            div.missing {
+                @for field in missing {
+                    @let typed = sent.map_or_else(|| similar(detail, mine, field), |sent| sent.one(field));
+                    (Field::for_path(field, bdi(&selector_label(&locale(), field)), typed))
+                }
+            }
         }
     }
+}
+
+/// Whether this is a single field without a value, which the person can type.
+fn is_missing(detail: &AskDetailJson, selector: &str) -> bool {
+    let (kind, id, _) = parts(selector);
+    let has_value = detail.values.iter().any(|value| value.selector.as_text() == selector || value.path == selector);
+    kind != "answer" && id != "*" && !has_value
+}
+
+/// A value that may be meant by a missing field, since it is stored under a similar name.
+fn similar<'v>(detail: &'v AskDetailJson, mine: &'v [FieldJson], field: &str) -> &'v str {
+    let (kind, _, name) = parts(field);
+    let own_address = mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
+    let alike = detail.alike.iter().find(|like| like.selector == field);
+    alike.map(|like| &like.value).or(own_address.map(|own| &own.value)).map_or("", Text::as_text)
 }
 
 fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
@@ -227,12 +237,31 @@ pub fn follow_choice(peer: &str, is_checked: bool) -> Markup {
         .titled("page-ask-follow", say_about("page-ask-follow-how", peer))
 }
 
-async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let only = sent.words("lend");
+async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+    let mut only = sent.words("lend");
     if only.is_empty() {
         return ask_again(context, id, &sent, say("page-ask-nothing-ticked")).await;
     }
-    let ask = context.call(ShowAsk::new(&id)).await?.ask;
+    let detail = context.call(ShowAsk::new(&id)).await?;
+    let is_blank = |selector: &str| is_missing(&detail, selector) && !sent.has(selector);
+    if let Some(blank) = sent.all("lend").into_iter().find(|thing| thing.split(' ').all(is_blank)) {
+        let things = mention_own(&Vec::from_iter(blank.split(' ')));
+        return ask_again(context, id, &sent, say(msg!("page-ask-blank", things))).await;
+    }
+    // A part of an address may stay empty. What is typed for a thing that is not ticked is not saved either.
+    only.retain(|selector| !is_blank(selector));
+    let typed = only.iter().filter(|selector| is_missing(&detail, selector));
+    let typed = Vec::from_iter(typed.map(|selector| ((*selector).to_owned(), sent.one(selector))));
+    if !typed.is_empty() {
+        write(&context, &typed, &format!("/asks/{id}")).await?;
+    }
+    // A day that could be taken for its month is shown as it was read, before it leaves.
+    let dates = dates_read(&typed);
+    if !dates.0.is_empty() {
+        context.said = Some(html! { (say("page-ask-check-date")) (dates) });
+        return question(context, id, Some(&sent)).await;
+    }
+    let ask = detail.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
     let day = sent.one(if sent.one("until") == "day" { "day" } else { "until" });
     if let Some(until) = locale().end_of_day(day) {

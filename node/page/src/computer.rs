@@ -159,6 +159,7 @@ impl Features for Computer {
                 Section::Settings => settings::sections(context),
                 Section::Unlocking => restart::setting(context),
                 Section::Exports => settings::export_link(),
+                Section::Agreeing(_) | Section::Lending(_) => Markup::default(),
             })
         })
     }

@@ -28,6 +28,7 @@ mod route;
 mod shard_notes;
 pub mod shards;
 pub mod usual;
+pub mod writing;
 
 use std::sync::{
     Arc, Mutex,
@@ -61,7 +62,7 @@ pub use self::{
         nothing_there, tally,
     },
     happened::{mention, mention_own, mention_theirs},
-    host::{Host, Visit},
+    host::{Browser, Host, PhoneHost, Visit},
     lent::{Holding, Lent, covers},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,

@@ -13,14 +13,17 @@ mod asks;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]
 mod computer;
+mod devices;
 mod domain;
 pub mod framework;
 mod gifts;
 mod grants;
+mod market_backup;
 mod markets;
 mod pairing;
 mod peers;
 mod phone;
+mod recovery;
 mod rights;
 mod rules;
 mod screens;

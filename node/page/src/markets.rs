@@ -25,8 +25,8 @@ pub fn setting(reach: &str) -> Markup {
 }
 
 /// Tells somebody whom others can't reach that a market would help.
-pub fn suggestion() -> Markup {
-    html! { (say("page-markets-needed")) " " (link_to(HERE, "page-markets-link")) }
+pub fn suggestion(why: impl Phrase) -> Markup {
+    html! { (why.markup()) " " (link_to(HERE, "page-markets-link")) }
 }
 
 /// Says which way a connection takes, or what it lacks.

@@ -11,7 +11,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_formats::qr;
-use allod_protocol::{model::refusal::Code, step::command::PeerState};
+use allod_protocol::{model::refusal::Code, peer::pairing::invitation::read_invitation, step::command::PeerState};
 use axum::{
     body::Bytes,
     extract::{Multipart, State},
@@ -24,8 +24,8 @@ use maud::{Markup, PreEscaped, html};
 use crate::{
     domain::{self, identity},
     framework::{
-        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
-        bdi, company_path, company_places, document::bare, get, go, locked, parts::*,
+        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes, Section, Tab,
+        back_to_company, bdi, company_path, company_places, document::bare, get, go, late, locked, parts::*,
     },
     peers::untold::moved_path,
 };
@@ -38,6 +38,30 @@ const BRIEFLY: Duration = Duration::from_millis(400);
 const COUNTER_AWAITED: Duration = Duration::from_secs(5);
 /// The pause between two looks for that request.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
+
+/// What a code is entered for.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Aim<'a> {
+    Company,
+    /// To find the known company of this name at its new addresses.
+    Moved(&'a str),
+    /// To link a device. Only the form under Devices says so, and never a code or a link.
+    Device,
+}
+
+impl<'a> Aim<'a> {
+    fn of(sent: &'a FormData) -> Self {
+        if sent.has("device") { Self::Device } else { sent.some("moved").map_or(Self::Company, Self::Moved) }
+    }
+}
+
+/// The list of devices, to which their pairings lead back.
+pub const DEVICES: &str = "/devices";
+
+/// The title and the first screen of a pairing.
+fn beginning(is_device: bool) -> (&'static str, &'static str) {
+    if is_device { ("devices-page-link", DEVICES) } else { ("page-connect-title", "/connect") }
+}
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -59,7 +83,7 @@ async fn choose(context: PageContext, given: FormData) -> PageResult {
 }
 
 /// Renders the fields for entering the other side's code.
-fn code_fields(typed: &str) -> Markup {
+pub fn code_fields(typed: &str) -> Markup {
     html! {
         div.field data-camera=(say_text("page-connect-camera"))
             data-failed=(say_text("page-connect-no-camera"))
@@ -118,7 +142,6 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     }
     // A company has too many customers to list those that it can't reach.
     let missed = if context.is_company() { Markup::default() } else { missed(context, typed).await? };
-    let status = context.call(ShowStatus::new().brief(true)).await?;
     context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-connect-title")) }
@@ -138,67 +161,101 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
                     (code_fields(typed))
                     (submit("page-go-on"))
                 }
-                p.small.soft { (say("page-connect-link")) }
+                @if !context.is_phone() { p.small.soft { (say("page-connect-link")) } }
             }
             section.part {
                 (subheading("page-connect-ours"))
                 (paragraph("page-connect-ours-how"))
-                (context.part_form("/connect/show", html! {
-                    @if status.reach == NodeReach::None { p { (crate::markets::suggestion()) } }
-                    @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
-                    @if !status.is_reached() {
-                        (Choice::checkbox("reach", "reach", "yes")
-                            .required(true)
-                            .titled("page-connect-reach", "page-connect-reach-how"))
-                    }
-                    (second_submit("page-connect-show"))
-                }))
+                (show_form(context, Aim::Company).await?)
             }
         }
     })
+}
+
+/// Renders the form that shows our own code, with what that needs.
+pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, PageError> {
+    let status = context.call(ShowStatus::new().brief(true)).await?;
+    if context.is_phone() && !status.is_reached() {
+        return Ok(html! { p { (crate::markets::suggestion("phone-own-code")) } });
+    }
+    let (is_device, needed) = (aim == Aim::Device, status.reach == NodeReach::None);
+    let fields = html! {
+        @if is_device { (hidden_field("device", "yes")) }
+        @if needed { p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) } }
+        @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
+        @if !status.is_reached() {
+            (Choice::checkbox("reach", "reach", "yes").required(true).titled("page-connect-reach", "page-connect-reach-how"))
+        }
+        (second_submit("page-connect-show"))
+    };
+    Ok(context.part_form("/connect/show", fields))
 }
 
 /// Accepts a code that was sent as a picture or as text.
 async fn read(context: PageContext, form: Multipart) -> PageResult {
     let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        return accept(&context, sent.exact("text"), sent.some("moved"), &sent.all("market")).await;
+        return accept(&context, sent.exact("text"), Aim::of(&sent), &sent.all("market")).await;
     };
     let why = match context.page.host().scan(picture).await {
-        Ok(Some(found)) => return accept(&context, &found, sent.some("moved"), &[]).await,
+        Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
         Ok(None) => say_text("page-connect-no-code"),
         Err(why) => locale().stopped(&name, why),
     };
-    choose_page(&context, sent.exact("text"), sent.some("moved"), Some(why)).await
+    refuse(&context, sent.exact("text"), Aim::of(&sent), why).await
+}
+
+/// Shows the form for a code again, with what was wrong.
+pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: String) -> PageResult {
+    match aim {
+        Aim::Company => choose_page(context, typed, None, Some(why)).await,
+        Aim::Moved(peer) => moved_page(context, peer, typed, Some(why)).await,
+        Aim::Device => Ok(context.tell(DEVICES, late(why))),
+    }
 }
 
 /// Names the markets of a code that are not ours, and asks before they are contacted.
-fn markets_question(context: &PageContext, typed: &str, moved: Option<&str>, named: &str) -> Response {
-    let markets = Vec::from_iter(named.split(", "));
-    let title = say_text(msg!("page-markets-accept-title", count = markets.len()));
-    context.question(Tab::Companies, &title).response(html! {
-        (back("/connect", "page-connect-title"))
-        div.top { h1 { (title) } (lead_line("page-markets-accept-lead")) }
-        ul.terms { @for market in &markets { li { b { (market) } } } }
-        (remark("page-markets-sees"))
-        form.actions method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
-            (hidden_field("text", typed))
-            @if let Some(peer) = moved { (hidden_field("moved", peer)) }
-            @for market in &markets { (hidden_field("market", market)) }
-            (main_button("page-markets-accept-do")) (link_to("/connect", "page-stop"))
+pub async fn markets_question(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
+    let (title, (before, back_to)) =
+        (msg!("page-markets-accept-title", count = markets.len()), beginning(aim == Aim::Device));
+    context.question(Tab::Companies, &title).show(html! {
+        (back(back_to, before))
+        (headline(title))
+        form.stack method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
+            (named_markets(context, typed, markets).await?)
+            @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
+            @if aim == Aim::Device { (hidden_field("device", "yes")) }
+            (submit_or("page-markets-accept-do", back_to, "page-stop"))
         }
     })
 }
 
-/// Pairs with a code, or looks for the company `moved` at its addresses. The person has agreed to these `markets`.
-async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets: &[&str]) -> PageResult {
+/// Renders the markets of a code, what they learn, and the hidden fields that agree to them.
+pub async fn named_markets(context: &PageContext, typed: &str, markets: &[&str]) -> Result<Markup, PageError> {
+    let addresses = read_invitation(typed).map(|scanned| scanned.addresses()).unwrap_or_default();
+    let hosts = Vec::from_iter(addresses.into_iter().chain(markets.iter().map(|&market| market.to_owned())));
+    Ok(html! {
+        div.part {
+            (paragraph(if context.is_phone() { "phone-markets-lead" } else { "page-markets-accept-lead" }))
+            ul.terms { @for market in markets { li { b { (market) } } } }
+            (remark("page-markets-sees"))
+            (context.section(Section::Agreeing(&hosts)).await?)
+            (hidden_field("text", typed))
+            @for market in markets { (hidden_field("market", market)) }
+        }
+    })
+}
+
+/// Pairs with a code, or looks for a company that has moved at its addresses. The person has agreed to these `markets`.
+pub async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
     let client = context.page.client();
-    let accepted = if let Some(peer) = moved {
+    let accepted = if let Aim::Moved(peer) = aim {
         let found = client.call_within(ReportMove::new(peer, typed).markets(markets), PAIRING_DEADLINE).await;
         found.map(|_| context.done(company_path(peer), say_about("page-relocated-done", peer)))
     } else {
         let client = client.clone().speaking(lang());
-        let begun = client.call_within(AcceptInvitation::new(typed).markets(markets), PAIRING_DEADLINE).await;
+        let request = AcceptInvitation::new(typed).markets(markets).device(aim == Aim::Device);
+        let begun = client.call_within(request, PAIRING_DEADLINE).await;
         if let Some(silence) = begun.as_ref().ok().and_then(counter_silence).filter(|_| !context.is_company()) {
             return retries::question(context, typed, markets, bdi(&context.reason(&silence)));
         }
@@ -208,20 +265,22 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
         Err(ClientError::Answered(error)) if error.code != Code::Locked => error,
         other => return other.map_err(|error| context.trouble(&error)),
     };
-    let is_new = moved.is_none();
+    let is_new = !matches!(aim, Aim::Moved(_));
     let why = match (error.id.as_str(), error.code.known()) {
-        (MARKETS_NOT_AGREED, _) => return Ok(markets_question(context, typed, moved, error.fact("markets"))),
+        (MARKETS_NOT_AGREED, _) => {
+            return markets_question(context, typed, aim, &Vec::from_iter(error.fact("markets").split(", "))).await;
+        }
         ("connected-already", _) if is_new => {
             return Ok(context.tell(company_path(error.fact("peer")), bdi(&context.reason(&error))));
         }
-        ("invitation-newer", _) if is_new => context.reason(&error),
+        ("invitation-newer" | "not-a-device", _) if is_new => context.reason(&error),
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
-        (id, Some(Code::Unreachable)) if is_new && !id.starts_with("node-markets-") => {
+        (id, Some(Code::Unreachable)) if aim == Aim::Company && !id.starts_with("node-markets-") => {
             say_text("page-connect-no-answer")
         }
         _ => context.reason(&error),
     };
-    choose_page(context, typed, moved, Some(why)).await
+    refuse(context, typed, aim, why).await
 }
 
 /// Why a counter code led to nobody, if a later try may succeed.
@@ -240,7 +299,7 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
     if sent.one("reach") == "yes" {
         context.call(LetOthersReach::new()).await?;
     }
-    let invited = context.call(Invite::new()).await?;
+    let invited = context.call(Invite::new().device(sent.has("device"))).await?;
     let screen = format!("/connect/{}/code", invited.id);
     let codes = context.page.kept::<Codes>();
     let mut codes = locked(&codes.0);
@@ -251,9 +310,9 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
 
 /// Cancels an invitation, so that its code stops working once it is no longer shown.
 async fn stop(context: PageContext, id: String) -> PageResult {
-    context.call(ConfirmPairing::new(&id, ConfirmRequest { same: false })).await?;
+    let view = context.call(ConfirmPairing::new(&id, ConfirmRequest { same: false })).await?;
     locked(&context.page.kept::<Codes>().0).retain(|code| code.id != id);
-    Ok(go("/connect"))
+    Ok(go(beginning(view.device).1))
 }
 
 /// The invitations being shown, with their expiry. They are secret while they last, so they stay in memory.
@@ -274,11 +333,16 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     if view.stage != PairingState::Open {
         return Ok(go(format!("/connect/{id}")));
     }
-    let invitation = &invited.invitation;
-    context.question(Tab::Companies, "page-connect-title").show(html! {
-        (back("/connect", "page-connect-title"))
-        (heading("page-connect-scan", msg!("page-connect-until", time = locale().clock(invited.expires.0))))
-        div.qr role="img" aria-label=(say_text("page-connect-code")) data-wait { (drawn(invitation)) }
+    let (invitation, (title, back_to)) = (&invited.invitation, beginning(invited.device));
+    let time = locale().clock(invited.expires.0);
+    let (how, name) = match invited.device {
+        true => (heading("devices-page-scan", msg!("devices-page-until", time)), "devices-page-scan"),
+        false => (heading("page-connect-scan", msg!("page-connect-until", time)), "page-connect-code"),
+    };
+    context.question(Tab::Companies, title).show(html! {
+        (back(back_to, title))
+        (how)
+        div.qr role="img" aria-label=(say_text(name)) data-wait { (drawn(invitation)) }
         details { (summary_line("page-connect-as-text")) p.opened.code { (invitation) } }
         div.actions {
             (button_to(format!("/connect/{id}/code"), "page-look-again"))
@@ -303,6 +367,7 @@ async fn poll(
 /// initial one.
 async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
     let mut view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
+    let (title, _) = beginning(view.device);
     let patience = if view.by_code { COUNTER_AWAITED } else { BRIEFLY };
     if view.stage == PairingState::Waiting {
         let later = poll(&context, &id, PairingState::Waiting, patience).await?;
@@ -312,6 +377,10 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
     }
     let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
+        Some(PairingState::Comparing) if view.device => compare(&context, &id, &view, &context.peer(peer).await?),
+        Some(PairingState::Paired) if view.device => {
+            return Ok(context.tell(DEVICES, say_about("devices-paired", peer)));
+        }
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
             html! { (compare(&context, &id, &view, &company)) (missed(&context, "").await?) }
@@ -324,8 +393,9 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
             });
         }
         Some(PairingState::Ended) => {
-            let error = allod_client::read(view.error.unwrap_or_default()).map_err(|error| context.trouble(&error))?;
-            stopped("page-connect-failed", html! { b { (context.reason(&error)) } }, view.by_code)
+            let error =
+                allod_client::read(view.error.take().unwrap_or_default()).map_err(|error| context.trouble(&error))?;
+            stopped("page-connect-failed", html! { b { (context.reason(&error)) } }, &view)
         }
         _ => html! {
             (heading("page-connect-calling", "page-connect-calling-how"))
@@ -335,7 +405,7 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
             }
         },
     };
-    context.question(Tab::Companies, "page-connect-title").show(content)
+    context.question(Tab::Companies, title).show(content)
 }
 
 /// Waits for an open ask of this company, and returns its id.
@@ -354,13 +424,21 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
     let [yes, no] =
         if view.by_code { ["page-by-code-yes", "page-by-code-no"] } else { ["page-words-same", "page-words-differ"] };
     let label = if view.by_code { say("page-company-call") } else { hinted("page-company-call", identity(company)) };
+    // Both devices carry their owner's name, which would not tell them apart.
+    let other = say_text(if context.is_phone() { "devices-page-computer" } else { "devices-page-phone" });
+    let (title, back_to) = beginning(view.device);
     html! {
-        (back("/connect", "page-connect-title"))
+        (back(back_to, title))
         @if view.by_code {
             (heading(msg!("page-by-code-title", peer), identity(company)))
             (remark("page-by-code-sticker"))
         } @else {
-            (heading(msg!("page-words-title", peer), "page-words-how"))
+            @if view.device {
+                (headline("devices-page-words"))
+                (remark("devices-warning"))
+            } @else {
+                (heading(msg!("page-words-title", peer), "page-words-how"))
+            }
             @if let Some(account) = &view.account {
                 (remark(msg!("page-words-account", account)))
             }
@@ -371,7 +449,7 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
         }
         (context.part_form(format!("/connect/{id}/words"), html! {
             (hidden_field("peer", peer))
-            (Field::text("name", label, peer))
+            (Field::text("name", label, if view.device { &other } else { peer }))
             div.actions {
                 button name="same" value="yes" { (say(yes)) }
                 (value_button("same", "no", no))
@@ -384,11 +462,12 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
     let same = sent.one("same") == "yes";
     let answer = context.try_call(ConfirmPairing::new(&id, ConfirmRequest { same })).await;
     if !same {
-        if answer.is_ok_and(|view| view.by_code) {
+        let view = answer.unwrap_or_default();
+        if view.by_code {
             return Ok(go(format!("/connect/{id}")));
         }
-        let content = stopped("page-words-stopped", "page-words-stopped-why", false);
-        return context.question(Tab::Companies, "page-connect-title").show(content);
+        let content = stopped("page-words-stopped", "page-words-stopped-why", &view);
+        return context.question(Tab::Companies, beginning(view.device).0).show(content);
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
     let (known, wanted) = (view.peer.as_text(), sent.one("name"));
@@ -412,14 +491,15 @@ fn waiting(here: &str, peer: &str) -> Markup {
     }
 }
 
-fn stopped(title: impl Phrase, why: impl Phrase, by_code: bool) -> Markup {
+fn stopped(title: impl Phrase, why: impl Phrase, view: &PairingJson) -> Markup {
+    let by_code = view.by_code;
     let nothing_lent = if by_code { "page-by-code-nothing-lent" } else { "page-connect-nothing-lent" };
     html! {
         (headline(title))
         div.note.bad role="alert" { p { (why.markup()) " " (say(nothing_lent)) } }
-        @if !by_code { (paragraph("page-connect-new-code")) }
+        @if !by_code && !view.device { (paragraph("page-connect-new-code")) }
         div.actions {
-            (button_to("/connect", if by_code { "page-by-code-again" } else { "page-connect-again" }))
+            (button_to(beginning(view.device).1, if by_code { "page-by-code-again" } else { "page-connect-again" }))
             (link_to("/companies", "page-place-companies"))
         }
     }

@@ -1,6 +1,10 @@
 //! The features of a phone, which has the shared screens and knows only connected companies.
 
-use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord};
+mod first;
+mod notes;
+mod words;
+
+use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, Url};
 use allod_messages::rights::path;
 use allod_protocol::step::command::{NodeKind, PeerState};
 use futures::FutureExt;
@@ -8,19 +12,22 @@ use maud::Markup;
 
 use crate::{
     framework::{
-        Features, FormData, PageContext, PageResult, Reader, Routes, Tab, chosen, features::Added, frame::TabLink, go,
-        late, news::Source,
+        Features, FormData, Handover, PageContext, PageResult, Reader, Routes, Section, Tab, chosen, features::Added,
+        frame::TabLink, go, late, news::Source,
     },
     rights::new::{choose_company, choose_right},
     screens, terms,
 };
 
-/// The features that need no operating system.
+/// The features that need no operating system. They need a page whose host is a phone's.
 pub struct Phone;
 
 impl Features for Phone {
     fn routes(&self) -> Routes {
-        screens::routes().post("/requests", send_request).get("/requests/new", new_request)
+        screens::routes()
+            .merge([first::routes, words::routes])
+            .post("/requests", send_request)
+            .get("/requests/new", new_request)
     }
 
     fn tabs(&self, _: bool) -> &'static [TabLink] {
@@ -31,6 +38,29 @@ impl Features for Phone {
         let mut sources = screens::news::of_lending(reader);
         sources.push(terms::news(reader).boxed());
         sources
+    }
+
+    fn section<'c>(&self, context: &'c PageContext, section: Section<'c>) -> Added<'c, Markup> {
+        Box::pin(async move {
+            match section {
+                Section::Agreeing(hosts) => Ok(notes::shared_domain(context, hosts)),
+                Section::Lending(peer) => notes::before_lending(context, peer).await,
+                Section::BelowNews => notes::on_today(context).await,
+                Section::Settings => Ok(notes::trust(context)),
+                _ => Ok(Markup::default()),
+            }
+        })
+    }
+
+    fn take_over<'c>(&self, context: &'c PageContext, screen: Handover<'c>) -> Added<'c, ()> {
+        Box::pin(async move {
+            match screen {
+                Handover::NeedsWords(then) if words::unconfirmed(context).await?.is_some() => {
+                    Err(go(Url::new("/words").with("then", then)).into())
+                }
+                _ => Ok(()),
+            }
+        })
     }
 
     fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {

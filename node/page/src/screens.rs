@@ -17,9 +17,11 @@ pub fn routes() -> Routes {
     Routes::new().merge([
         crate::asks::routes,
         crate::breaches::routes,
+        crate::devices::routes,
         crate::domain::routes,
         crate::gifts::routes,
         crate::grants::routes,
+        crate::market_backup::routes,
         crate::markets::routes,
         crate::pairing::routes,
         crate::peers::routes,

@@ -40,7 +40,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-watch", "access used log watch breaches"),
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-trade", "intent offer"),
-    ("help-group-safe", "backup backups restore resume passphrase"),
+    ("help-group-safe", "backup backups restore resume devices passphrase"),
     ("help-group-tools", "agent mcp completions man"),
     (
         "help-group-company",

@@ -24,7 +24,6 @@
 
 mod checksum;
 mod commit_count;
-mod memory;
 mod panic_guard;
 pub mod postgres;
 mod redb;
@@ -37,11 +36,11 @@ mod tests;
 
 use std::{fmt, fs, io, path::Path, thread, time::Duration};
 
-use allod_core::limits::RESERVED_TABLE;
 use allod_protocol::step::store::{Store, StoreFault};
 use serde::{Deserialize, Serialize};
 
-pub use self::memory::MemoryStore;
+pub use allod_core::memory_store::MemoryStore;
+use allod_core::memory_store::{refuse_reserved, scan_start};
 
 /// The database that holds the store, as `store.engine` in the settings names it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -192,14 +191,6 @@ pub fn size_of_files_bytes(dir: &Path) -> u64 {
         .sum()
 }
 
-/// The inclusive lower bound for a scan of `prefix` that resumes after `after`.
-fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
-    match after {
-        Some(after) if after >= prefix => [after, &[0]].concat(),
-        _ => prefix.to_vec(),
-    }
-}
-
 /// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look complete.
 fn beginning_with<R>(
     prefix: &[u8],
@@ -207,12 +198,4 @@ fn beginning_with<R>(
     key: impl Fn(&R) -> &[u8],
 ) -> impl Iterator<Item = Result<R, StoreFault>> {
     rows.take_while(move |row| row.as_ref().map_or(true, |row| key(row).starts_with(prefix)))
-}
-
-/// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
-fn refuse_reserved(batch: &allod_protocol::step::store::Batch) {
-    assert!(
-        batch.writes().all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),
-        "a key begins with the byte that engines keep for themselves"
-    );
 }

@@ -117,6 +117,7 @@ kinds! {
     31 => Offered(crate::exchanges::offers::Offered),
     32 => Withdrawn(crate::exchanges::offers::Withdrawn),
     33 => Chosen(crate::exchanges::offers::Chosen),
+    34 => Device(crate::exchanges::devices::DeviceEntry),
     #[cfg(test)]
     9_000 => Greeted(crate::dispatch::test_versions::Greeted),
 }

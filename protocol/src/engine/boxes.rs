@@ -13,6 +13,7 @@ use crate::{
     peer::{
         boxes, markets,
         pairing::{entrances, invitation::Scanned},
+        platform::Platform,
         postings::{Owed, Postings},
         relationship::{PeerRef, Relationship},
     },
@@ -56,15 +57,15 @@ pub(super) fn dial_inviter(
     addresses: Vec<String>,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let ours = markets::ours(tx)?;
-    let routes = boxes::routes_to(tx, &ours, &scanned.boxes());
+    let (ours, named) = (markets::ours(tx)?, scanned.boxes(Platform::of(tx)?));
+    let routes = boxes::routes_to(tx, &ours, &named);
     tx.effect(dial(outbound_id, addresses, routes));
     Ok(())
 }
 
 /// Calls a person who chose an offer. Anybody can choose, so only their boxes at our own markets are called.
 pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &Scanned) -> StoreResult<()> {
-    let (ours, mut named) = (markets::ours(tx)?, scanned.boxes());
+    let (ours, mut named) = (markets::ours(tx)?, scanned.boxes(Platform::of(tx)?));
     named.retain(|its| ours.iter().any(|market| market.url == its.market));
     let routes = boxes::routes_to(tx, &ours, &named);
     tx.effect(dial(outbound_id, Vec::new(), routes));

@@ -98,7 +98,7 @@ pub fn now() -> Now {
 }
 
 fn settings() -> Settings {
-    Settings { name: "ours".to_owned(), kind: NodeKind::Vendor, carrier: false }
+    Settings::new("ours", NodeKind::Vendor)
 }
 
 pub fn vault(rng: &mut TestRng) -> Vault {

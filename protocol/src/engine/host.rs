@@ -224,8 +224,7 @@ impl<'a> HostStep<'a> {
         space: [u8; 16],
         relationship: Option<RelationshipId>,
     ) -> StoreResult<()> {
-        let (id, settings) =
-            (AgentId::of(name), Settings { name: name.to_owned(), kind: NodeKind::Agent, carrier: false });
+        let (id, settings) = (AgentId::of(name), Settings::new(name, NodeKind::Agent));
         let view = Space { all: Overlay::new(self.view, &self.step.writes), space };
         let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
         self.host.holders.insert(id, Holder { engine, space, relationship, link: None });

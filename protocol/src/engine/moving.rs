@@ -56,7 +56,8 @@ impl Live {
             return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
         }
         let scanned = read_invitation(text)?;
-        let (mut addresses, markets) = (scanned.addresses(), scanned.markets());
+        let platform = self.settings.platform;
+        let (mut addresses, markets) = (scanned.addresses_for(platform), scanned.markets(platform));
         addresses.truncate(ADDRESSES_MAX);
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());

@@ -120,6 +120,9 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
     crate::exchanges::wishes::closed(tx, relationship)?;
+    if !was_closed {
+        crate::exchanges::devices::blocked_there(tx, relationship)?;
+    }
     // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause another.
     if !was_closed || log::own(tx, relationship)?.next > written {
         tx.note(Note::Ended(relationship.id));

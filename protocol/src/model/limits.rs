@@ -223,6 +223,12 @@ pub const RECALL_MAX_BYTES: usize = 16_000;
 pub const KEPT_AHEAD_MAX: u64 = 64;
 /// Or once they have this size.
 pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
+/// The most devices that are linked or wait to be.
+pub const DEVICES_MAX: usize = 8;
+/// The loans that a device lists to another, by their encoded size. That is about 800 loans of an address.
+pub const DEVICE_LOANS_MAX_BYTES: usize = 96 * 1024;
+/// A longer detail, such as a name or a street, is not offered to another device.
+pub const DEVICE_DETAIL_MAX_BYTES: usize = 256;
 /// The size of every posted wish.
 pub const WISH_BYTES: usize = 2_048;
 /// The most computed answers in a wish.

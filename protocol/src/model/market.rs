@@ -220,6 +220,12 @@ impl BoxSecret {
         Self(hmac32(seed, &[b"allod/box-secret/1", market.as_str().as_bytes()]))
     }
 
+    /// The secret of a home's backup at this market. The 24 words give the same one without the home.
+    #[must_use]
+    pub fn of_backup(backup_key: &SecretKey, market: &MarketUrl) -> Self {
+        Self::at(&backup_key.derive(b"allod/backup-box/1"), market)
+    }
+
     #[must_use]
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)

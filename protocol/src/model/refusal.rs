@@ -467,6 +467,14 @@ refusals! {
     /// This home was restored, and its person has not resumed the peer's grants.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
     PeerPaused { peer: Text } = "peer-paused", Conflict;
+    /// A phone is not there to answer live reads.
+    ReferenceOnPhone { } = "reference-on-phone", Usage;
+    LendingToDevice { peer: Text } = "lending-to-device", Usage;
+    /// A company, or whoever has a counter code, was to be linked as a device.
+    NotADevice { } = "not-a-device", Usage;
+    NoSuchDevice { name: Text } = "no-such-device", NotFound;
+    NoSuchDeviceLoan { id: Text } = "no-such-device-loan", NotFound;
+    TooManyDevices { most: Number } = "too-many-devices", Conflict;
     Contested { peer: Text } = "contested", Forked;
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
     /// This home was restored, and the peer has not synced since.

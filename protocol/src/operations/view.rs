@@ -116,6 +116,7 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
     let arrival = Arrival::of(tx, relationship.id)?;
     let uncompared = arrival.by_code.map(|by_code| by_code.words).or(arrival.by_offer);
     Ok(PeerView {
+        is_device: !about::is_companys(tx)? && tx.has(&Key::device(relationship.id))?,
         by_code: uncompared.is_some(),
         words: uncompared.unwrap_or_default(),
         self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),

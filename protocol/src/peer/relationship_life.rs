@@ -83,6 +83,7 @@ impl Relationship {
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::incarnation(self.id));
+        tx.delete(&Key::device(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.erased(self.id);
         Ok(())

@@ -389,7 +389,8 @@ impl EntryHandler for Asked {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
+        // A linked device may ask to take back, and never to lend.
+        Ok((!tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none()).then_some(()))
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {

@@ -6,7 +6,7 @@ use crate::{
     model::{
         answer::names_an_answer,
         id::{GrantId, RelationshipId},
-        limits::{LEASE_DEFAULT, READS_PER_HOUR},
+        limits::READS_PER_HOUR,
         path::Selector,
         refusal::Refusal,
     },
@@ -15,6 +15,7 @@ use crate::{
         budget::{self, Budget},
         case::Case,
         log,
+        platform::Platform,
         relationship::Relationship,
     },
     record,
@@ -44,6 +45,13 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     if relationship.doubts.paused_until.is_some() {
         return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
     }
+    if tx.has(&Key::device(relationship.id))? {
+        return Err(Refusal::LendingToDevice { peer: relationship.petname.clone() }.into());
+    }
+    let platform = Platform::of(tx)?;
+    if platform == Platform::Phone && terms.mode == Mode::Reference {
+        return Err(Refusal::ReferenceOnPhone {}.into());
+    }
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, &terms)?;
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
@@ -54,7 +62,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     }
     terms.selectors.iter().try_for_each(|selector| check_lendable(tx, Some(relationship.id), selector))?;
     let lease = match (terms.mode, terms.lease) {
-        (Mode::Follow, lease) => Some(lease.unwrap_or(LEASE_DEFAULT)),
+        (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
         (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
     };

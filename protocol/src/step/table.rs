@@ -237,6 +237,8 @@ tables! {
     Files = b'-', Padded;
     /// The parts of these files, sealed under their keys.
     FileParts = b'`', Raw;
+    /// The relationships that are the person's other devices, with what each last showed.
+    Devices = b'"', Padded;
 }
 
 impl Table {
@@ -401,6 +403,7 @@ keys! {
     relationship(id: RelationshipId) = Relationships[id.as_bytes()];
     /// All relationships whose ids start with these bytes.
     relationships(beginning: &[u8]) = Relationships[beginning];
+    device(id: RelationshipId) = Devices[id.as_bytes()];
     hint_key(id: RelationshipId) = HintKeys[id.as_bytes()];
     /// It sorts directly after the current hint key.
     former_hint_key(id: RelationshipId) = HintKeys[id.as_bytes(), &[0]];

@@ -294,6 +294,12 @@ impl<'a> Tx<'a> {
         self.now.wall
     }
 
+    /// The rows and the vault as they were before this step, which together make a backup.
+    #[must_use]
+    pub fn snapshot(&self) -> (&'a dyn View, &'a Vault) {
+        (self.view, self.vault)
+    }
+
     /// Draws from the step's random source.
     pub(crate) fn random_bytes<const N: usize>(&mut self) -> [u8; N] {
         let mut bytes = [0; N];

@@ -6,6 +6,7 @@ use allod_crypto::{Protection, Vault};
 use allod_protocol::{
     engine::{Engine, Settings},
     model::time::{Now, Timestamp},
+    peer::platform::Platform,
     step::{command::NodeKind, event::Event},
 };
 
@@ -37,6 +38,7 @@ pub struct SimNode {
     pub name: String,
     pub kind: NodeKind,
     pub reach: Reach,
+    pub platform: Platform,
     /// Which of its addresses it has: a new one each time that it moves.
     pub moved: u32,
     /// Addresses that another node has left, at which this one answers too.
@@ -80,6 +82,7 @@ impl SimNode {
             name: name.to_owned(),
             kind,
             reach,
+            platform: Platform::Computer,
             moved: 0,
             took_over: Vec::new(),
             is_mute: false,
@@ -129,7 +132,8 @@ impl SimNode {
     /// The settings that the daemon would get.
     #[must_use]
     pub fn settings(&self) -> Settings {
-        Settings { name: self.name.clone(), kind: self.kind, carrier: self.reach == Reach::Anyone }
+        let (carrier, platform) = (self.reach == Reach::Anyone, self.platform);
+        Settings { name: self.name.clone(), kind: self.kind, carrier, platform }
     }
 
     /// Both of its clocks.

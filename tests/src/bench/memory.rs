@@ -83,7 +83,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let engine: EngineName =
         serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
     let store = allod_store::open(engine, Path::new(home), true).expect("the store opens");
-    let settings = Settings { name: "shop".to_owned(), kind: NodeKind::Vendor, carrier: false };
+    let settings = Settings::new("shop", NodeKind::Vendor);
     let mut node = Node::start(vault, store, settings, Duration::ZERO);
     node.step(Event::Listening { addresses: vec!["/ip4/127.0.0.1/tcp/4100".to_owned()] });
     while node.is_restless() {

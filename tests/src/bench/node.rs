@@ -77,7 +77,7 @@ impl Node {
                 allod_store::open(engine, dir, false).expect("an empty directory takes a new store")
             }
         };
-        Node::start(vault, store, Settings { name: name.to_owned(), kind, carrier: false }, Duration::ZERO)
+        Node::start(vault, store, Settings::new(name, kind), Duration::ZERO)
     }
 
     /// Opens the engine over a store, as the daemon does at its start.

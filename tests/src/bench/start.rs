@@ -204,6 +204,6 @@ pub fn opened(engine: EngineName, home: &Path, vault: &Path) -> Node {
     let bytes = fs::read(vault).expect("the vault is there");
     let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
     let store = allod_store::open(engine, home, true).expect("the store opens");
-    let settings = Settings { name: "alice".to_owned(), kind: NodeKind::Person, carrier: false };
+    let settings = Settings::new("alice", NodeKind::Person);
     Node::start(vault, store, settings, Duration::ZERO)
 }

@@ -8,9 +8,12 @@ mod patch;
 mod pictures;
 mod planted;
 mod shell;
+pub mod site;
 mod systems;
 mod test;
 mod timed;
+mod trial;
+mod web;
 
 use std::env;
 
@@ -24,6 +27,9 @@ Usage: cargo xtask TASK
   shipped           Builds the optimised program, and runs the tests that need it.
   lint              Checks the format, the width of lines, the dependencies (with cargo-deny) and clippy's lints.
   systems           Checks node/platform for Windows and macOS, and the portable crates for WebAssembly.
+  phone             Serves the phone's app, a market and an invented shop on this computer, and prints the link.
+  test-phone        Builds the phone's app unoptimised, and runs its stories in Chromium.
+  web               Builds the phone's app as static files with checksums, in target/web.
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
@@ -48,6 +54,9 @@ pub fn run(words: &[&str]) -> Done {
         ["shipped"] => test::shipped(),
         ["lint"] => lint::run(),
         ["systems"] => systems::check(),
+        ["phone"] => trial::run(),
+        ["test-phone"] => web::test(),
+        ["web"] => web::publish(),
         ["planted", words @ ..] => planted::run(words),
         ["long", parts @ ..] => long::run(parts),
         ["pictures"] => pictures::renew(),

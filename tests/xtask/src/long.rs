@@ -8,7 +8,7 @@ use std::{
 use crate::{
     models, planted,
     shell::{self, Done, build_shipped, built, cargo, command, root},
-    systems,
+    systems, web,
 };
 
 /// One check that can be run by itself.
@@ -18,11 +18,16 @@ pub struct Part {
     run: fn() -> Done,
 }
 
-pub static PARTS: [Part; 12] = [
+pub static PARTS: [Part; 13] = [
     Part { name: "links", about: "Checks the links in the code's documentation.", run: links },
     Part { name: "older", about: "Runs the story with the kept binary on either side.", run: older },
     Part { name: "properties", about: "Tries 20,000 new cases of each property.", run: properties },
     Part { name: "browser", about: "Runs the long forms of the browser tests.", run: browser },
+    Part {
+        name: "phone",
+        about: "Tries the shipped app in Chromium and WebKitGTK, and builds it twice.",
+        run: web::long,
+    },
     Part { name: "windows", about: "Installs the MSI under Wine, and does the whole job.", run: systems::windows },
     Part { name: "arm", about: "Does the whole job with the arm64 package under qemu.", run: systems::arm },
     Part { name: "macos", about: "Checks that the workspace compiles for macOS.", run: systems::macos },

@@ -15,10 +15,22 @@ use crate::{
 const WINDOWS: &str = "x86_64-pc-windows-gnu";
 const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
-const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 10] =
-    ["crypto", "protocol", "formats", "api", "core", "messages", "client", "app", "person", "page"];
+const PORTABLE: [&str; 12] = [
+    "crypto",
+    "protocol",
+    "formats",
+    "api",
+    "core",
+    "messages",
+    "client",
+    "app",
+    "person",
+    "page",
+    "phone",
+    "phone-reader",
+];
 /// The portable crates must not depend on these, although some of them compile for WebAssembly.
 const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];
 
@@ -34,8 +46,20 @@ impl Tools {
         Ok(Self(settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()))
     }
 
+    /// The tools that build for WebAssembly: the installed Rust if it can, or else one from conda-forge.
+    pub fn for_web() -> Done<Self> {
+        let library = output(&mut shell::command("rustc", &format!("--print target-libdir --target {WASM}")))?;
+        if Path::new(&library).exists() {
+            return Ok(Self(Vec::new()));
+        }
+        if !shell::has_tool("micromamba") {
+            return Err(format!("This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}").into());
+        }
+        Self::of("web")
+    }
+
     /// A command that finds these tools, and not the compiler that built this program.
-    fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
+    pub fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
         let mut command = shell::command(program, line);
         command.envs(self.0.iter().cloned()).env_remove("CARGO").env_remove("LD_LIBRARY_PATH");
         command

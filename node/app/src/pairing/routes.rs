@@ -31,10 +31,13 @@ use super::{
     retrying,
     through_markets::{allow_dialling, explained},
 };
-use crate::server::{
-    Api, Reply, Routes, bad_parameter,
-    input::{read_mode_for, read_purpose, selectors},
-    read_optional_time,
+use crate::{
+    devices,
+    server::{
+        Api, Reply, Routes, bad_parameter,
+        input::{read_mode_for, read_purpose, selectors},
+        read_optional_time,
+    },
 };
 
 pub fn routes() -> Routes {
@@ -117,7 +120,7 @@ impl LastViews {
 /// Converts a view, and remembers it.
 fn view(api: &Api, pairing: PairingView) -> PairingJson {
     let id = pairing.id;
-    let view = pairing_json(pairing);
+    let view = PairingJson { device: devices::is_begun(api, id), ..pairing_json(pairing) };
     api.kept::<LastViews>().keep(id, &view);
     view
 }
@@ -127,22 +130,38 @@ fn invitation_id(text: &str) -> Reply<InvitationId> {
 }
 
 pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
+    if request.device {
+        devices::check_person(&api)?;
+    }
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(read_planned_ask).transpose()?;
     let app = request.app.as_deref().map(read_app).transpose()?;
     let invite = command::Invite { lifetime, account: request.account, customer: request.customer, ask };
     let (id, text, expires) = api.output(invite).await?;
-    Ok(InvitedJson { id: id.long(), link: link(app.as_deref(), &text), invitation: text, expires: Time(expires) })
+    if request.device {
+        devices::begin(&api, id);
+    }
+    let link = link(app.as_deref(), &text);
+    Ok(InvitedJson { id: id.long(), link, invitation: text, device: request.device, expires: Time(expires) })
 }
 
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
     let scanned = read_invitation(&request.text).ok();
+    if request.device {
+        devices::check_person(&api)?;
+        if let Some(Scanned::Code(_)) = scanned {
+            return Err(Refusal::NotADevice {}.into());
+        }
+    }
     if let Some(scanned) = &scanned {
         allow_dialling(&api, scanned, &request.markets).await?;
     }
-    let explain = |failure| scanned.iter().fold(failure, explained);
+    let explain = |failure| scanned.iter().fold(failure, |failure, code| explained(failure, code, api.platform()));
     let pairing = api.output(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    if request.device {
+        devices::begin(&api, pairing.id);
+    }
     if let Some(Scanned::Code(code)) = &scanned
         && pairing.ended.is_none()
     {
@@ -165,13 +184,19 @@ async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<Pairi
     let seen = seen.unwrap_or(PairingStage::Open);
     match api.system().timeout(LONG_POLL, api.output(command::AwaitPairing { id, seen })).await {
         Some(pairing) => Ok(view(&api, pairing?)),
-        None => Ok(api.kept::<LastViews>().last(id, seen)),
+        None => Ok(PairingJson { device: devices::is_begun(&api, id), ..api.kept::<LastViews>().last(id, seen) }),
     }
 }
 
 async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
     let words = if body.same { WordsAre::TheSame } else { WordsAre::Different };
-    Ok(view(&api, api.output(command::Confirm { id: invitation_id(&id)?, words }).await?))
+    let id = invitation_id(&id)?;
+    if body.same && devices::is_begun(&api, id) {
+        // Words that nobody has fetched can't have been compared. The id holds even if the peer was renamed since.
+        let shown = api.kept::<LastViews>().last(id, PairingStage::Open);
+        devices::mark(&api, id, shown.person.ok_or(Refusal::NoSuchPairing {})?).await?;
+    }
+    Ok(view(&api, api.output(command::Confirm { id, words }).await?))
 }
 
 #[cfg(test)]

@@ -4,14 +4,17 @@ use allod_api::invitation_markets;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     model::{address::any_is_open_to_all, market::MarketUrl, refusal::Refusal},
-    peer::{markets::Markets, pairing::invitation::Scanned},
+    peer::{markets::Markets, pairing::invitation::Scanned, platform::Platform},
 };
 
 use crate::server::{Api, Reply};
 
 /// Refuses unless each market that the code names is ours, or among those that the caller agreed to.
 pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
-    let mut unknown = scanned.markets();
+    let mut unknown = scanned.markets(api.platform());
+    if unknown.is_empty() && api.platform() == Platform::Phone {
+        return Err(NodeRefusal::CodeNotForPhones {}.into());
+    }
     unknown.retain(|url| !agreed.iter().any(|typed| MarketUrl::parse(typed).as_ref() == Some(url)));
     if !unknown.is_empty() {
         let ours = api.output(Markets::List).await?;
@@ -31,12 +34,12 @@ pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[Stri
 }
 
 /// If nobody answered, says that a market was tried too, or that one is needed.
-pub fn explained(failure: Failure, scanned: &Scanned) -> Failure {
+pub fn explained(failure: Failure, scanned: &Scanned, platform: Platform) -> Failure {
     let is_code = failure.id == (Refusal::CounterSilent {}).id();
     if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
         return failure;
     }
-    match invitation_markets(scanned).join(", ") {
+    match invitation_markets(scanned, platform).join(", ") {
         markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
         _ if any_is_open_to_all(&scanned.addresses()) => failure,
         _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),

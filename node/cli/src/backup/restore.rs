@@ -4,14 +4,14 @@
 
 use std::{
     fs::File,
-    io,
+    io::{self, Cursor, Read},
     path::PathBuf,
     sync::{Arc, atomic::AtomicU64},
 };
 
 use allod_api::ReviewJson;
 use allod_client::imports::files::CountingFile;
-use allod_core::kind::KindWord;
+use allod_core::{backup::ClosedBackup, computer::COMPUTER, kind::KindWord, restore::fetch_backup};
 use allod_formats::time_text::known_time;
 use allod_home::{RestoreOptions, restore::read_backup};
 use allod_store::EngineName;
@@ -33,7 +33,10 @@ use crate::{
 
 #[derive(Args)]
 pub struct RestoreArgs {
-    file: PathBuf,
+    #[arg(required_unless_present = "market")]
+    file: Option<PathBuf>,
+    #[arg(long, value_name = "URL", conflicts_with = "file")]
+    market: Option<String>,
     #[arg(long, value_name = "FILE")]
     phrase_file: Option<PathBuf>,
     #[command(flatten)]
@@ -64,23 +67,22 @@ struct RestoredJson<'a> {
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     // This is checked before any prompt.
     allod_home::init::confirm_free(&session.home)?;
-    let shown = args.file.display().to_string();
     let read = Arc::new(AtomicU64::new(0));
-    let (opened, size_bytes) = {
-        let (path, shown, count) = (args.file, shown.clone(), Arc::clone(&read));
-        // Opening a pipe may block.
-        blocking(move || {
-            let file = File::open(&path).at_path(&path)?;
-            let about = file.metadata().at_path(&path)?;
-            if about.is_dir() {
-                return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
-            }
-            Ok((read_backup(CountingFile(file, count), &shown)?, about.len()))
-        })
-        .await?
+    let from_file = match args.file {
+        Some(path) => Some(open_file(path, Arc::clone(&read)).await?),
+        None => None,
     };
+    let market = args.market.as_deref().map(crate::market_server::address).transpose()?;
     let new_passphrase = args.passphrase.source()?;
     let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
+    let (opened, shown, size_bytes) = match from_file {
+        Some(opened) => opened,
+        None => {
+            let (bytes, market) =
+                fetch_backup(COMPUTER, market.as_ref().map_or("", |url| url.as_str()), &phrase).await?;
+            (read_backup(Box::new(Cursor::new(bytes)) as Input, &market)?, market, 0)
+        }
+    };
     let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
     let options = RestoreOptions {
         home: session.home.clone(),
@@ -116,6 +118,22 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     say(msg!("restore-old-node", ..facts))?;
     review::show(&waiting)?;
     say_apart(if is_company { "init-next-vendor" } else { "init-next" })
+}
+
+type Input = Box<dyn Read + Send>;
+
+/// Reads the header of a backup file. Returns it with the file's name and size.
+async fn open_file(path: PathBuf, count: Arc<AtomicU64>) -> Done<(ClosedBackup<Input>, String, u64)> {
+    // Opening a pipe may block.
+    blocking(move || {
+        let (file, shown) = (File::open(&path).at_path(&path)?, path.display().to_string());
+        let about = file.metadata().at_path(&path)?;
+        if about.is_dir() {
+            return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
+        }
+        Ok((read_backup(Box::new(CountingFile(file, count)) as Input, &shown)?, shown, about.len()))
+    })
+    .await
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.

@@ -23,7 +23,8 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
     if customer.trim().is_empty() {
         return Err(bad_parameter("customer", "is empty"));
     }
-    let invited = invite_customer(api, Invite { expires_s, account, customer: Some(customer), ask, app: None }).await?;
+    let invited =
+        invite_customer(api, Invite { expires_s, account, customer: Some(customer), ask, ..Invite::new() }).await?;
     let svg = svg.then(|| picture(&invited.invitation)).transpose()?;
     Ok(CustomerInvitedJson { invited, svg })
 }

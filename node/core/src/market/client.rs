@@ -12,7 +12,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use tokio::sync::Semaphore;
 
 use super::json::{
-    About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
+    About, Backup, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -27,6 +27,8 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(15);
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
 /// Posts to boxes that are under way, each on a thread. Further ones wait for their turn.
 const POSTS_AT_ONCE: usize = 32;
+/// The further time for fetching a backup, which is how long a market goes on sending.
+const BACKUP_WAIT_S: u64 = 70;
 /// The slowest line that is waited for, which is 260 kbit/s.
 const BYTES_PER_MILLISECOND: u64 = 32;
 
@@ -100,7 +102,7 @@ impl Client {
     /// A client whose calls wait for this lease. A node that was replaced must neither post nor empty the boxes.
     pub(super) fn under(environment: &'static dyn Environment, access: &MarketAccess, lease: Lease) -> Self {
         let (last, limit, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
-        let connection = route(access).and_then(|route| environment.connect(route));
+        let connection = route(access, environment).and_then(|route| environment.connect(route));
         Self(Arc::new(Shared { access: access.clone(), connection, environment, posts, last, limit, lease }))
     }
 
@@ -173,6 +175,25 @@ impl Client {
         self.call(Method::POST, "read".to_owned(), None, body, read.wait_s).await
     }
 
+    /// Stores a backup in place of the one that this secret had.
+    pub async fn put_backup(&self, secret: &BoxSecret, backup: Vec<u8>) -> Result<(), MarketError> {
+        self.call::<IgnoredAny>(Method::PUT, backup_path(secret), Some(secret), backup, 0).await.map(drop)
+    }
+
+    /// Fetches a backup, if there is one.
+    pub async fn backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, MarketError> {
+        match self.call(Method::GET, backup_path(secret), Some(secret), Vec::new(), BACKUP_WAIT_S).await {
+            Ok(Backup { body }) => BASE64.decode(body.as_bytes()).map(Some).map_err(|_| MarketError::NotAMarket),
+            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Deletes a backup. One that is not there counts as deleted.
+    pub async fn delete_backup(&self, secret: &BoxSecret) -> Result<(), MarketError> {
+        self.call::<IgnoredAny>(Method::DELETE, backup_path(secret), Some(secret), Vec::new(), 0).await.map(drop)
+    }
+
     /// Reads one page of a board.
     pub async fn board(&self, board: &Board, after: Option<&str>) -> Result<BoardPage, MarketError> {
         let after = after.unwrap_or_default();
@@ -230,10 +251,10 @@ pub(super) fn time_to_carry(bytes: usize) -> Duration {
     Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
 }
 
-fn route(access: &MarketAccess) -> Option<Route> {
+fn route(access: &MarketAccess, environment: &dyn Environment) -> Option<Route> {
     let is_plain = access.url.as_str().starts_with("http:");
     match &access.named_by {
-        NamedBy::Others if is_plain => None,
+        NamedBy::Others if is_plain => environment.is_local_trial().then_some(Route::Direct(Reach::Any)),
         NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
         NamedBy::Us { proxy: None } if is_plain => Some(Route::Direct(Reach::Any)),
         NamedBy::Us { proxy: None } => Some(Route::Default),
@@ -259,6 +280,10 @@ impl Item {
     pub fn bytes(&self) -> Option<Vec<u8>> {
         BASE64.decode(self.body.as_bytes()).ok()
     }
+}
+
+fn backup_path(secret: &BoxSecret) -> String {
+    box_path(secret.name()) + "/backup"
 }
 
 fn box_path(name: BoxName) -> String {

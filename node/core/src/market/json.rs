@@ -14,6 +14,10 @@ pub const PAGE_MAX: usize = 100;
 /// A market adds no further item to an answer whose bodies have this many bytes.
 pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
 
+/// The largest backup that a market keeps, and the name of that limit. A market that does not list it keeps none.
+pub const BACKUP_MAX_BYTES: usize = 4 << 20;
+pub const BACKUP_LIMIT: &str = "backup_bytes";
+
 /// The longest cursor that a client sends back.
 pub const CURSOR_MAX_BYTES: usize = 128;
 
@@ -57,6 +61,12 @@ pub struct Gossip {
 pub struct Opened {
     /// The box was not there, so whatever belongs to it must be posted again.
     pub created: bool,
+}
+
+/// The answer to `GET /v1/boxes/NAME/backup`.
+#[derive(Serialize, Deserialize)]
+pub struct Backup {
+    pub body: String,
 }
 
 /// The answer to a post.

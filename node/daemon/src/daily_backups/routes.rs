@@ -3,10 +3,13 @@
 use std::path::Path;
 
 use allod_api::{
-    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, ScheduleBackups,
-    ShowBackups, StopBackups, Time,
+    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, MarketBackupJson,
+    ScheduleBackups, ShowBackups, ShowMarketBackup, StopBackups, Time,
 };
-use allod_app::server::{Api, Reply, Routes, bad_parameter};
+use allod_app::{
+    market_backup::market_backup,
+    server::{Api, Reply, Routes, bad_parameter},
+};
 use allod_core::{
     computer::blocking,
     doctor::Check,
@@ -30,7 +33,9 @@ pub fn routes() -> Routes {
 async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let schedule: Schedule = api.row().await?;
     let holds_lent = api.is_company();
-    let mut shown = BackupsJson { last: schedule.last.map(Time), holds_lent, ..BackupsJson::default() };
+    let market = market_backup(api.clone(), ShowMarketBackup::new()).await?;
+    let market = Some(market).filter(|kept| kept.market.is_some() || !kept.deleting.is_empty());
+    let mut shown = BackupsJson { last: schedule.last.map(Time), holds_lent, market, ..BackupsJson::default() };
     let Some(folder) = schedule.folder(&api).cloned() else {
         let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
         return Ok(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown });
@@ -61,6 +66,9 @@ pub async fn examine(api: &Api) -> Option<Check> {
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         return Some(Check::bad("backup", "node-backup-folder").text("folder", folder).text("why", why));
+    }
+    if let Some(MarketBackupJson { market: Some(market), .. }) = shown.market.filter(MarketBackupJson::is_kept_up) {
+        return Some(Check::ok("backup", "doctor-backup-market").text("market", market));
     }
     let settings = api.home().join(allod_home::config::FILE).metadata().and_then(|file| file.modified());
     let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));

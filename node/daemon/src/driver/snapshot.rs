@@ -46,17 +46,8 @@ impl Running {
         };
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
         let Driver { store, clock, rng, .. } = &mut self.driver;
-        let about = About {
-            at: clock.now().wall,
-            node: settings.node.clone(),
-            name: settings.name.clone(),
-            kind: settings.kind,
-            carry: settings.carry,
-            listen: Some(settings.listen.clone()),
-            announce: settings.announce.clone(),
-            records: counts.records,
-            peers: counts.peers_paired,
-        };
+        let (at, records, peers) = (clock.now().wall, counts.records, counts.peers_paired);
+        let about = About { at, records, peers, ..backup::about(settings) };
         match backup::make(file, about, &**store, machine.vault(), &mut **rng) {
             Ok(made) => Ok(Ok(made)),
             Err(WriteError::Store(fault)) => Err(ThreadExit::Store(fault)),

@@ -33,7 +33,7 @@ pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<
     }
     let wanted = if wanted.is_some() { wanted } else { begun_in(dir, &database)? };
     let ShardSettings { node, name, carry } = ShardSettings::read(&database, wanted.unwrap_or(0))?;
-    let node = if wanted.is_some() { node } else { init::node_id(&mut rng()) };
+    let node = if wanted.is_some() { node } else { allod_core::own_name::node_id(&mut rng()) };
     let mut settings = Settings::new(node, name, KindWord::Vendor, ports::free(&mut rng()));
     settings.carry = carry;
 

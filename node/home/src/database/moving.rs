@@ -17,6 +17,7 @@ use std::{
     sync::Arc,
 };
 
+use allod_core::backup::rows_of;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::KindWord,
@@ -36,7 +37,6 @@ use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, PostgresStore, 
 
 use super::{ShardSettings, confirm_own, read, seizing};
 use crate::{
-    backup::rows_of,
     config,
     config::{PostgresSettings, Settings},
     disk_reserve, init,

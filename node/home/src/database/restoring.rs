@@ -6,12 +6,13 @@
 use std::{path::Path, sync::Arc, thread, time::Instant};
 
 use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::restore::step_by_step;
 use allod_platform::{home::Home, rng};
 use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
 use allod_store::postgres::{Database, Pace, PostgresStore, Shard, ShardRow, State};
 
 use super::{confirm_own, open, open_vault, seizing};
-use crate::{clock, clock::Clock, config::Settings, restore::step_by_step};
+use crate::{clock, clock::Clock, config::Settings};
 
 /// A shard that no node serves.
 pub struct Unserved {

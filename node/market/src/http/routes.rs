@@ -2,7 +2,9 @@
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
-use allod_core::market::json::{BOXES_PER_READ_MAX, Mail, Opened, Posted, Read, WAIT_MAX_S, from_hex};
+use allod_core::market::json::{
+    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, Mail, Opened, Posted, Read, WAIT_MAX_S, from_hex,
+};
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
@@ -12,7 +14,7 @@ use allod_protocol::{
     wire::{frame::Frame, post::Post},
 };
 use axum::http::{HeaderMap, Method, Request};
-use data_encoding::HEXLOWER;
+use data_encoding::{BASE64, HEXLOWER};
 use hyper::body::Incoming;
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
@@ -37,6 +39,9 @@ impl Server {
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(Held::default()),
             (&Method::GET, ("market", "")) => self.json(&self.about, from),
+            (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
+                self.backup(method, own(name)?, body, from).await
+            }
             (&Method::PUT, ("boxes", name)) => {
                 let name = own(name)?;
                 self.json(&Opened { created: store.change(move |ledger| ledger.open_box(name, from)).await? }, from)
@@ -66,6 +71,25 @@ impl Server {
             }
             _ => Err(NO_ROUTE),
         }
+    }
+
+    async fn backup(&self, method: &Method, name: BoxName, body: Incoming, from: Address) -> Answer<Held> {
+        let (store, bodies) = (&self.context.store, self.backup_bodies.clone());
+        match *method {
+            Method::GET => {
+                let answer = move |ledger: &mut Ledger| {
+                    Held::json(&Backup { body: BASE64.encode(&ledger.backup(name, from)?) }, &bodies, from)
+                };
+                return self.look(from, answer).await;
+            }
+            Method::PUT => {
+                let body = Self::receive_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
+                store.change(move |ledger| ledger.put_backup(name, from, body.as_ref())).await?;
+            }
+            Method::DELETE => store.change(move |ledger| ledger.delete_backup(name)).await?,
+            _ => return Err(NO_ROUTE),
+        }
+        self.json(&json!({}), from)
     }
 
     async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {

@@ -50,6 +50,7 @@ pub(crate) struct Ledger {
     pub(crate) size_max_bytes: u64,
     /// Measured when the transaction began.
     is_full: bool,
+    pub(super) free_bytes: u64,
     pub(super) frames: Frames,
     pub(crate) watchers: Watchers,
     /// The boxes whose day of reading is not yet written.
@@ -73,6 +74,10 @@ pub(super) struct Daily {
     pub(super) short_frames: Quota,
     pub(super) short_frames_this_minute: Quota,
     pub(super) pairing_frames: Quota,
+    pub(super) backups: Quota,
+    pub(super) backup_growth: Quota,
+    /// This counts by address and direction.
+    pub(super) backup_bytes: Quota,
     bytes: Quota,
     network_bytes: Quota,
 }
@@ -88,6 +93,9 @@ impl Daily {
             short_frames: quota(limits::SHORT_FRAMES_A_DAY, DAY),
             short_frames_this_minute: quota(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
             pairing_frames: quota(limits::PAIRING_FRAMES_A_DAY, DAY),
+            backups: quota(limits::BACKUPS_A_DAY, DAY),
+            backup_growth: quota(limits::BACKUP_GROWTH_A_DAY, DAY),
+            backup_bytes: quota(limits::BACKUP_BYTES_A_DAY, DAY),
             bytes: quota(limits::BYTES_A_DAY, DAY),
             network_bytes: quota(limits::NETWORK_BYTES_A_DAY, DAY),
         }
@@ -125,6 +133,7 @@ impl Ledger {
         }
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
+        db.execute_batch(include_str!("backups.sql"))?;
         Ok(Some(Self {
             db,
             home: home.to_owned(),
@@ -134,6 +143,7 @@ impl Ledger {
             disk: disk.cast_unsigned(),
             size_max_bytes: u64::MAX,
             is_full: false,
+            free_bytes: 0,
             frames: Frames::default(),
             watchers: Watchers::default(),
             touched: HashSet::new(),
@@ -156,8 +166,9 @@ impl Ledger {
         let page_bytes = pragma("PRAGMA page_size");
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
-        let free_bytes = disk::free_and_whole_bytes(&self.home).map_or(u64::MAX, |(free, _)| free);
-        self.is_full = used_bytes >= self.size_max_bytes || free_bytes.max(spare_bytes) < DISK_RESERVE_BYTES;
+        let used_bytes = used_bytes.saturating_sub(self.backups_bytes().unwrap_or_default());
+        self.free_bytes = disk::free_and_whole_bytes(&self.home).map_or(u64::MAX, |(free, _)| free).max(spare_bytes);
+        self.is_full = used_bytes >= self.size_max_bytes || self.free_bytes < DISK_RESERVE_BYTES;
         Ok(())
     }
 
@@ -194,6 +205,7 @@ impl Ledger {
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
             ("origins", "url", "checked", millis(self.now().before(PROOF_STALE))),
+            ("backups", "name", "until", now),
             ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
         ] {
             let expired = format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");

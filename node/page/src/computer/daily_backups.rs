@@ -75,7 +75,10 @@ pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
 /// Today's note that there is no recent backup. A company's database has backups of its own.
 pub async fn reminder(context: &PageContext) -> Markup {
     let backups = context.try_call(ShowBackups::new()).await.ok();
-    let last = backups.filter(|_| !context.page.host().is_of_shard()).map(|backups| time(&backups.last));
+    let is_at_market = |backups: &BackupsJson| backups.market.as_ref().is_some_and(|kept| kept.is_kept_up());
+    let last = backups
+        .filter(|backups| !context.page.host().is_of_shard() && !is_at_market(backups))
+        .map(|backups| time(&backups.last));
     let said = match last {
         Some(None) => say("backups-today-none"),
         Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => say(msg!("backups-today-old", day = at)),

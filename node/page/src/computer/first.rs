@@ -7,8 +7,6 @@
 mod trial;
 
 use std::{
-    io::Cursor,
-    iter::repeat_with,
     mem,
     time::{Duration, Instant},
 };
@@ -16,8 +14,8 @@ use std::{
 use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
 use allod_core::failure::Failure;
-use allod_home::{InitOptions, RestoreOptions, config::own_name, init, restore::read_backup};
-use allod_messages::{Lang, Messages};
+use allod_home::{InitOptions, RestoreOptions, config::own_name, init};
+use allod_messages::Lang;
 use allod_protocol::{peer::petname::is_own_name, step::command::NodeKind};
 use allod_store::EngineName;
 use axum::{
@@ -25,18 +23,15 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use itertools::Itertools;
 use maud::{Markup, html};
-use rand_core::Rng;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
 
 use crate::{
     computer::{daily_backups, importing::import_trial, restart},
-    framework::{
-        Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go, late, parts::*,
-    },
-    screens::{settings::words_field, today::address_fields},
+    framework::{Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go, parts::*},
+    recovery::{self, three_of_24, why_failed},
+    screens::today::address_fields,
     server::first_visit::Stage,
 };
 
@@ -57,13 +52,6 @@ pub fn routes() -> Routes {
         .route("/first/restore", get(ask_to_restore).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
 }
 
-impl PageContext {
-    /// Renders the status message of the previous step.
-    fn said_first(&self) -> Markup {
-        html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
-    }
-}
-
 fn screen(title: impl Title, content: &Markup) -> Response {
     bare(StatusCode::OK, title, content)
 }
@@ -74,10 +62,6 @@ fn step(number: u64) -> Markup {
 
 fn step_heading(number: u64, title: impl Phrase, lead: impl Phrase) -> Markup {
     html! { div.top { (step(number)) h1 { (title.markup()) } (lead_line(lead)) } }
-}
-
-fn why_failed(failure: Failure) -> Markup {
-    late(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
 }
 
 /// Whether the home is still to be made.
@@ -246,13 +230,6 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     Ok(())
 }
 
-/// Picks the numbers of three different words, from 1 and in order.
-fn three_of_24() -> [usize; 3] {
-    let mut rng = allod_platform::rng();
-    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1).unique().take(3);
-    numbers.sorted().collect_array().expect("three numbers were taken")
-}
-
 async fn words(context: PageContext) -> Response {
     let words = match &*context.page.first().stage() {
         Stage::Words { shown, .. } => shown.phrase.clone(),
@@ -261,8 +238,7 @@ async fn words(context: PageContext) -> Response {
     };
     let content = html! {
         (step_heading(3, "page-first-words", "page-first-words-why"))
-        ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
-        (note("page-first-words-once", "page-first-words-care"))
+        (recovery::words_list(&words))
         form.actions action="/first/check" { (main_button("page-first-words-done")) }
     };
     screen("page-first-words", &content)
@@ -281,15 +257,7 @@ async fn check(context: PageContext) -> Response {
         (context.form("/first/check", html! {
             div.part {
                 (step_heading(4, msg!("page-first-check", one, two, three), "page-first-check-why"))
-                @for number in asked {
-                    @let name = format!("w{number}");
-                    div.field {
-                        label for=(name) { (msg!("page-first-word", number)) }
-                        input id=(name) name=(name) autofocus[context.said.is_some() && number == one]
-                            aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
-                            autocapitalize="none" spellcheck="false";
-                    }
-                }
+                (recovery::word_fields(&context, asked))
             }
             section.part {
                 (subheading("backups-first-title"))
@@ -307,9 +275,7 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         let mut stage = context.page.first().stage();
         let Stage::Words { asked, shown, folder, .. } = &mut *stage else { return go("/") };
         sent.one("folder").clone_into(folder);
-        let words: Vec<&str> = shown.phrase.split(' ').collect();
-        let right = asked.iter().all(|number| sent.one(&format!("w{number}")).eq_ignore_ascii_case(words[number - 1]));
-        right.then(|| mem::take(&mut *stage))
+        recovery::are_right(&shown.phrase, *asked, &sent).then(|| mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
         return context.tell("/first/check", "page-first-check-wrong");
@@ -374,44 +340,31 @@ async fn ask_to_restore(context: PageContext) -> Response {
     if !context.page.first().is_under_way() {
         return go("/");
     }
-    let content = html! {
-        (back("/first", "page-first-language-word"))
-        (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
-            div.part {
-                (heading("page-restore-title", "page-restore-lead"))
-                div.field {
-                    label for="file" { (say("page-restore-file")) }
-                    input #file type="file" name="file" required;
-                }
-                (words_field("", false))
-                (Field::new_passphrase("page-restore-passphrase", false))
-            }
-            (submit("page-restore-do"))
-        }
-    };
-    screen("page-restore-title", &content)
+    recovery::restore_screen(&context, Field::new_passphrase("page-restore-passphrase", false))
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
-    let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
+    let (sent, files) = FormData::with_files(form).await.unwrap_or_default();
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
         Err(wrong) => return context.tell("/first/restore", wrong),
     };
+    let (backup, path) = match recovery::sent_backup(&context, &sent, files).await {
+        Ok(found) => found,
+        Err(why) => return context.tell("/first/restore", why),
+    };
     let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
-        let ((path, file), phrase) = (files.pop().unwrap_or_default(), Zeroizing::new(sent.exact("words").to_owned()));
-        let backup = read_backup(Cursor::new(file), &path)?;
+        let phrase = Zeroizing::new(sent.exact("words").to_owned());
         allod_home::restore(backup, RestoreOptions { home, engine: EngineName::default(), path, phrase, passphrase })
     };
     match spawn_blocking(work).await {
-        Ok(Ok(_)) => {
+        Ok(Ok((about, _))) => {
             let stage = mem::take(&mut *context.page.first().stage());
             if let Stage::Asking { made, .. } = stage {
                 start(&context, made, typed).await;
             }
-            context.tell("/", "page-restored")
+            context.tell("/", recovery::restored(about.at))
         }
         Ok(Err(failure)) => context.tell("/first/restore", why_failed(failure)),
         Err(_) => go("/first/restore"),

@@ -56,7 +56,7 @@ pub async fn today(context: &PageContext) -> PageResult {
         @if status.reach == NodeReach::None {
             p.note {
                 @if !status.reachable { (say("customers-unreachable")) " " }
-                (markets::suggestion())
+                (markets::suggestion("page-markets-needed"))
             }
         }
         (no_backup)

@@ -15,7 +15,7 @@ use super::{
     Page,
     document::come_in_first,
     form_data::FormData,
-    host::Visit,
+    host::{PhoneHost, Visit},
     parts::*,
     shards::{OnShard, on_shard},
 };
@@ -56,6 +56,20 @@ impl PageContext {
     /// Whether this is a company's page.
     pub fn is_company(&self) -> bool {
         locale().for_company
+    }
+
+    pub fn is_phone(&self) -> bool {
+        self.page.host().phone().is_some()
+    }
+
+    /// The phone's app, for the screens that only it routes.
+    pub fn phone(&self) -> &dyn PhoneHost {
+        self.page.host().phone().expect("only a phone's app routes these screens")
+    }
+
+    /// Whether locking would protect anything. A shard has no vault of its own, and a phone may have no passphrase.
+    pub fn can_lock(&self) -> bool {
+        !self.page.host().is_of_shard() && (!self.is_phone() || self.page.host().is_protected())
     }
 
     /// Whether the script asks, to refresh a screen that is open. Such a request must not count as a use.

@@ -62,6 +62,10 @@ pub enum Section<'c> {
     BelowNews,
     /// On an ask, about the selectors that have no value and can't be typed in.
     Uncomputed(&'c [&'c str]),
+    /// Before the person agrees to the markets of a code that names these hosts.
+    Agreeing(&'c [String]),
+    /// Above the button that lends to this peer.
+    Lending(&'c PeerJson),
     /// On the request with this id, if it was refused or is late.
     FollowUps(&'c str),
     DataPlaces,
@@ -95,6 +99,8 @@ pub enum Handover<'c> {
     /// The records with these words.
     Found(&'c str),
     Kind(&'c str, &'c [SortedRecordJson]),
+    /// A screen that relies on the 24 words, such as that of a backup. The address leads back to it.
+    NeedsWords(&'c str),
     /// The export in this format.
     Export(&'c str),
 }

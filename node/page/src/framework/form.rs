@@ -46,6 +46,27 @@ impl<'f> Field<'f> {
         Self { complete: "country-name", ..Self::text("country", label, "") }
     }
 
+    /// A field for the value at `path`. The browser may complete it if it is one of the user's own details.
+    pub fn for_path(path: &'f str, label: impl Phrase, value: &'f str) -> Self {
+        let (kind, complete) = match path.strip_prefix("contact/me/").unwrap_or_default() {
+            "name" => ("text", "name"),
+            "given_name" => ("text", "given-name"),
+            "family_name" => ("text", "family-name"),
+            "organisation" => ("text", "organization"),
+            "street" => ("text", "address-line1"),
+            "address_extra" => ("text", "address-line2"),
+            "postcode" => ("text", "postal-code"),
+            "city" => ("text", "address-level2"),
+            "region" => ("text", "address-level1"),
+            "country" => ("text", "country-name"),
+            "email" => ("email", "email"),
+            "phone" => ("tel", "tel"),
+            "birthday" => return Self { value, ..Self::birthday(path) },
+            _ => ("text", "off"),
+        };
+        Self { kind, complete, ..Self::text(path, label, value) }
+    }
+
     /// A field for the current passphrase.
     pub fn passphrase(name: &'f str, label: impl Phrase) -> Self {
         Self { kind: "password", complete: "current-password", ..Self::text(name, label, "") }

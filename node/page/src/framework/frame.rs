@@ -124,7 +124,7 @@ impl Screen<'_> {
                 @if let Some(&(tab, path, id)) = tabs.get(TABS_AT_THE_THUMB) {
                     span.spare { (nav_link(path, tab == current, say(id))) }
                 }
-                @if !context.page.host().is_of_shard() { (context.post_button("lock", "plain", "/lock", "page-lock")) }
+                @if context.can_lock() { (context.post_button("lock", "plain", "/lock", "page-lock")) }
             }
             main #page tabindex="-1" data-stopped=(say_text("page-stopped")) {
                 @if let Some(said) = &context.said { div.said #said role="status" { (said) } }

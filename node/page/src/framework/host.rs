@@ -1,12 +1,15 @@
 //! What the page needs of the program that serves it.
 
-use std::any::Any;
+use std::{any::Any, io::Cursor};
 
+use allod_core::{failure::Failure, restore::Opened};
 use allod_messages::Lang;
 use allod_platform::sandbox::Stopped;
 use axum::{body::Bytes, http::HeaderMap};
 use futures::future::BoxFuture;
 use maud::Markup;
+use serde::Deserialize;
+use zeroize::Zeroizing;
 
 /// The program that serves the page. It keeps the language and the sessions, which it finds by a request's headers.
 pub trait Host: Any + Send + Sync {
@@ -47,6 +50,38 @@ pub trait Host: Any + Send + Sync {
 
     /// Reads the QR code in a picture, which a stranger may have made.
     fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>>;
+
+    /// What only a phone's app does, if this is one.
+    fn phone(&self) -> Option<&dyn PhoneHost> {
+        None
+    }
+}
+
+/// The part of a phone's app that makes its home, which on a computer is done in a folder.
+pub trait PhoneHost: Sync {
+    fn browser(&self) -> Browser;
+
+    /// Makes a home without a passphrase, and starts its node.
+    fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>>;
+
+    /// Makes a home from a backup, and starts its node.
+    fn restore(&self, backup: Opened<Cursor<Bytes>>) -> BoxFuture<'_, Result<(), Failure>>;
+
+    /// The 24 words, until the person has shown that she has written them down.
+    fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>>;
+
+    fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>>;
+}
+
+/// What a phone's browser says about the app.
+#[derive(Default, Deserialize)]
+pub struct Browser {
+    /// The host that provides the app's files.
+    pub host: String,
+    /// Whether it has promised not to clear the app's storage by itself.
+    pub is_lasting: bool,
+    /// Whether this is a tab on an iPhone, whose storage is cleared after seven days without a visit.
+    pub is_iphone_tab: bool,
 }
 
 /// What a request's session knows.

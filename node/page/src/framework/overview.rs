@@ -20,6 +20,8 @@ pub const LATEST: usize = 500;
 pub struct Company {
     id: String,
     pub is_closed: bool,
+    /// It is another device of the same person, and no company.
+    pub is_device: bool,
     /// A restore has raised a doubt that belongs on the first screen.
     pub is_doubted: bool,
     /// What it was given, in any state.
@@ -31,7 +33,8 @@ impl Company {
         let company = Self {
             id: peer.id.clone(),
             is_closed: peer.state == PeerState::Closed,
-            is_doubted: is_news(peer),
+            is_device: peer.device,
+            is_doubted: !peer.device && is_news(peer),
             grants: Vec::new(),
         };
         (peer.peer.clone(), company)

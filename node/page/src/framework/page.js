@@ -1,173 +1,187 @@
 // What a page can't do without a script: show what happens by itself, read a code with the camera, take a dropped file.
 "use strict";
 
-const main = document.querySelector("main");
-const token = () => new URL(document.querySelector("form[method=post]").action).searchParams.get("token");
+// `browser` is how the screen was loaded. The phone's app shows all its screens in one document, and brings its own.
+function enhance(browser) {
+  const main = document.querySelector("main");
+  const on = (target, type, listener) => target.addEventListener(type, listener, { signal: browser.left });
+  const token = () => new URL(document.querySelector("form[method=post]").action).searchParams.get("token");
 
-// Changes only what differs, so that the focus stays and a screen reader hears only the news.
-// A form that was touched and a drawer that is open are left alone.
-const touched = new WeakSet();
-document.addEventListener("input", (event) => event.target.form && touched.add(event.target.form));
-function patch(old, next) {
-  const shown = [...old.childNodes].filter((node) => !node.matches?.("#said, #stopped"));
-  const same = (one, other) => one.cloneNode().isEqualNode(other.cloneNode());
-  const held = (node) => touched.has(node) || node.open;
-  for (const node of [...next.childNodes]) {
-    const fits = (one) => (one.open ? node.firstChild?.isEqualNode(one.firstChild) : same(one, node));
-    const place = shown.findIndex(fits);
-    if (place < 0) {
-      old.insertBefore(node, shown[0] ?? null);
-      continue;
-    }
-    shown.splice(0, place).forEach((gone) => gone.remove());
-    const kept = shown.shift();
-    if (!held(kept) && !kept.isEqualNode(node)) patch(kept, node);
-  }
-  shown.forEach((gone) => gone.remove());
-}
-
-function warn(parent, id, text) {
-  if (document.getElementById(id)) return;
-  const note = Object.assign(document.createElement("p"), { id, className: "note bad", textContent: text });
-  note.setAttribute("role", "alert");
-  parent.prepend(note);
-}
-
-// The answer to a form can't be fetched again, and a page marked as still has nothing that changes.
-const still = new URLSearchParams(location.search).has("token") || main.querySelector("[data-still]");
-let [looking, again, leaving] = [false, false, false];
-addEventListener("beforeunload", () => {
-  leaving = true;
-  // A download does not leave the page.
-  setTimeout(() => (leaving = false), 10000);
-});
-async function look() {
-  again = true;
-  if (still || looking) return;
-  looking = true;
-  while (again) {
-    again = false;
-    try {
-      const answer = await fetch(location.href, { headers: { "x-by-itself": "1" } });
-      if (leaving) again = true;
-      else if (answer.redirected || answer.status === 403) return location.replace(answer.url);
-      else if (answer.ok) {
-        const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-        patch(main, page.querySelector("main"));
-        document.title = page.title;
-        document.body.className = page.body.className;
+  // Changes only what differs, so that the focus stays and a screen reader hears only the news.
+  // A form that was touched and a drawer that is open are left alone.
+  const touched = new WeakSet();
+  on(document, "input", (event) => event.target.form && touched.add(event.target.form));
+  function patch(old, next) {
+    const shown = [...old.childNodes].filter((node) => !node.matches?.("#said, #stopped"));
+    const same = (one, other) => one.cloneNode().isEqualNode(other.cloneNode());
+    const held = (node) => touched.has(node) || node.open;
+    for (const node of [...next.childNodes]) {
+      const fits = (one) => (one.open ? node.firstChild?.isEqualNode(one.firstChild) : same(one, node));
+      const place = shown.findIndex(fits);
+      if (place < 0) {
+        old.insertBefore(node, shown[0] ?? null);
+        continue;
       }
-      again ||= Boolean(main.querySelector("[data-wait]"));
-    } catch {
-      // The stream says it when Allod has stopped.
+      shown.splice(0, place).forEach((gone) => gone.remove());
+      const kept = shown.shift();
+      if (!held(kept) && !kept.isEqualNode(node)) patch(kept, node);
     }
-    await new Promise((done) => setTimeout(done, 500));
+    shown.forEach((gone) => gone.remove());
   }
-  looking = false;
-}
 
-// A download neither leaves the page nor sends news, so the page looks by itself what it changed.
-document.addEventListener("submit", (event) => {
-  if (!event.target.matches("[data-download]")) return;
-  for (const seconds of [1, 3, 10, 30]) setTimeout(() => ((leaving = false), look()), seconds * 1000);
-});
+  function warn(parent, id, text) {
+    if (document.getElementById(id)) return;
+    const note = Object.assign(document.createElement("p"), { id, className: "note bad", textContent: text });
+    note.setAttribute("role", "alert");
+    parent.prepend(note);
+  }
 
-// A browser has six connections for all tabs, so only a page that is in sight listens.
-let live;
-function listen() {
-  live?.close();
-  if (document.hidden) return;
-  live = new EventSource("/live");
-  live.addEventListener("news", look);
-  live.onopen = () => {
-    document.querySelector("#stopped")?.remove();
-    look();
-  };
-  live.onerror = () => {
-    if (leaving) return;
-    if (live.readyState === EventSource.CLOSED) look();
-    else warn(main, "stopped", main.dataset.stopped);
-  };
-}
-document.addEventListener("visibilitychange", listen);
-listen();
-
-// The camera: its pictures go to Allod on this computer, which reads them.
-const camera = document.querySelector("[data-camera]");
-if (camera && navigator.mediaDevices?.getUserMedia) {
-  const button = Object.assign(document.createElement("button"), {
-    type: "button", className: "second", textContent: camera.dataset.camera
+  // The answer to a form can't be fetched again, and a page marked as still has nothing that changes.
+  const still = new URL(browser.here).searchParams.has("token") || main.querySelector("[data-still]");
+  let [looking, again, leaving] = [false, false, false];
+  on(window, "beforeunload", () => {
+    leaving = true;
+    // A download does not leave the page.
+    setTimeout(() => (leaving = false), 10000);
   });
-  camera.append(button);
-  button.addEventListener("click", async () => {
-    const video = Object.assign(document.createElement("video"), {
-      muted: true, playsInline: true, ariaLabel: button.textContent
-    });
-    const canvas = document.createElement("canvas");
-    try {
-      video.srcObject = await navigator.mediaDevices.getUserMedia({
-        video: { facingMode: "environment", width: 1280 }
-      });
-      button.replaceWith(video);
-      await video.play();
-      for (;;) {
-        [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
-        canvas.getContext("2d").drawImage(video, 0, 0);
-        const body = await new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.8));
-        const answer = await fetch(`/connect/frame?token=${token()}`, {
-          method: "POST", body, headers: { "x-by-itself": "1" }
-        });
-        if (answer.redirected || !answer.ok) return location.reload();
-        if (answer.status === 200) {
-          document.querySelector("#text").value = await answer.text();
-          return document.querySelector("#text").form.submit();
+  async function look() {
+    again = true;
+    if (still || looking) return;
+    looking = true;
+    while (again && !browser.left?.aborted) {
+      again = false;
+      try {
+        const answer = await browser.fetch(browser.here, { headers: { "x-by-itself": "1" } });
+        if (leaving || browser.isBusy?.() || browser.left?.aborted) again = true;
+        else if (answer.redirected || answer.status === 403) return browser.replace(answer.url);
+        else if (answer.ok) {
+          const page = browser.parse(await answer.text());
+          patch(main, page.querySelector("main"));
+          document.title = page.title;
+          document.body.className = page.body.className;
         }
-        await new Promise((done) => setTimeout(done, 250));
+        again ||= Boolean(main.querySelector("[data-wait]"));
+      } catch {
+        // The stream says it when Allod has stopped.
       }
-    } catch {
-      video.replaceWith(button);
-      warn(camera, "no-camera", camera.dataset.failed);
-    } finally {
-      video.srcObject?.getTracks().forEach((track) => track.stop());
+      await new Promise((done) => setTimeout(done, 500));
     }
+    looking = false;
+  }
+
+  // A download neither leaves the page nor sends news, so the page looks by itself what it changed.
+  on(document, "submit", (event) => {
+    if (!event.target.matches("[data-download]")) return;
+    for (const seconds of [1, 3, 10, 30]) setTimeout(() => ((leaving = false), look()), seconds * 1000);
   });
-}
-// A picture of a new company's code is read at once, as the camera's is.
-camera?.querySelector("#photo").addEventListener("change", ({ target }) => {
-  if (target.files.length && !target.form.elements.moved) target.form.submit();
-});
-// Links of companies' web sites open here, once the person has said so to the browser.
-if (camera && navigator.registerProtocolHandler) {
-  try {
-    navigator.registerProtocolHandler("web+allod", `${location.origin}/link?to=%s`);
-  } catch {
-    /* A browser that has none has the picture. */
+
+  browser.listen(look, (hasStopped) => {
+    if (!hasStopped) document.querySelector("#stopped")?.remove();
+    else if (!leaving) warn(main, "stopped", main.dataset.stopped);
+  });
+
+  // The camera: its pictures go to Allod on this computer, which reads them.
+  const camera = document.querySelector("[data-camera]");
+  if (camera && navigator.mediaDevices?.getUserMedia) {
+    const button = Object.assign(document.createElement("button"), {
+      type: "button", className: "second", textContent: camera.dataset.camera
+    });
+    camera.append(button);
+    button.addEventListener("click", async () => {
+      const video = Object.assign(document.createElement("video"), {
+        muted: true, playsInline: true, ariaLabel: button.textContent
+      });
+      const canvas = document.createElement("canvas");
+      try {
+        video.srcObject = await navigator.mediaDevices.getUserMedia({
+          video: { facingMode: "environment", width: 1280 }
+        });
+        button.replaceWith(video);
+        await video.play();
+        while (!browser.left?.aborted) {
+          [canvas.width, canvas.height] = [video.videoWidth, video.videoHeight];
+          canvas.getContext("2d").drawImage(video, 0, 0);
+          const body = await new Promise((done) => canvas.toBlob(done, "image/jpeg", 0.8));
+          const answer = await browser.fetch(`/connect/frame?token=${token()}`, {
+            method: "POST", body, headers: { "x-by-itself": "1" }
+          });
+          if (browser.left?.aborted) return;
+          if (answer.redirected || !answer.ok) return browser.replace(browser.here);
+          if (answer.status === 200) {
+            document.querySelector("#text").value = await answer.text();
+            return document.querySelector("#text").form.requestSubmit();
+          }
+          await new Promise((done) => setTimeout(done, 250));
+        }
+      } catch {
+        video.replaceWith(button);
+        warn(camera, "no-camera", camera.dataset.failed);
+      } finally {
+        video.srcObject?.getTracks().forEach((track) => track.stop());
+      }
+    });
+  }
+  // A picture of a new company's code is read at once, as the camera's is.
+  camera?.querySelector("#photo").addEventListener("change", ({ target }) => {
+    if (target.files.length && !target.form.elements.moved) target.form.requestSubmit();
+  });
+  // Links of companies' web sites open here, once the person has said so to the browser.
+  if (camera && browser.takesLinks && navigator.registerProtocolHandler) {
+    try {
+      navigator.registerProtocolHandler("web+allod", `${location.origin}/link?to=%s`);
+    } catch {
+      /* A browser that has none has the picture. */
+    }
+  }
+
+  // A text to paste elsewhere. Without a script, or without leave to use the clipboard, it can be selected.
+  for (const field of document.querySelectorAll("[data-copy]")) {
+    const text = field.querySelector("textarea");
+    const button = Object.assign(document.createElement("button"), {
+      type: "button", className: "second", textContent: field.dataset.copy, ariaLive: "polite"
+    });
+    field.append(button);
+    button.addEventListener("click", async () => {
+      text.select();
+      await navigator.clipboard.writeText(text.value);
+      button.textContent = field.dataset.copied;
+    });
+  }
+
+  // A file dropped anywhere on the page that takes files.
+  const files = document.querySelector("input[type=file][multiple]");
+  if (files) {
+    on(document, "dragover", (event) => event.preventDefault());
+    on(document, "drop", (event) => {
+      event.preventDefault();
+      if (!event.dataTransfer.files.length) return;
+      files.files = event.dataTransfer.files;
+      // A form with several buttons waits for the person to choose one.
+      if (!files.form.querySelector("button[name]")) files.form.requestSubmit();
+    });
   }
 }
 
-// A text to paste elsewhere. Without a script, or without leave to use the clipboard, it can be selected.
-for (const field of document.querySelectorAll("[data-copy]")) {
-  const text = field.querySelector("textarea");
-  const button = Object.assign(document.createElement("button"), {
-    type: "button", className: "second", textContent: field.dataset.copy, ariaLive: "polite"
-  });
-  field.append(button);
-  button.addEventListener("click", async () => {
-    text.select();
-    await navigator.clipboard.writeText(text.value);
-    button.textContent = field.dataset.copied;
-  });
-}
-
-// A file dropped anywhere on the page that takes files.
-const files = document.querySelector("input[type=file][multiple]");
-if (files) {
-  document.addEventListener("dragover", (event) => event.preventDefault());
-  document.addEventListener("drop", (event) => {
-    event.preventDefault();
-    if (!event.dataTransfer.files.length) return;
-    files.files = event.dataTransfer.files;
-    // A form with several buttons waits for the person to choose one.
-    if (!files.form.querySelector("button[name]")) files.form.submit();
+if (document.querySelector("main#page")) {
+  enhance({
+    here: location.href,
+    takesLinks: true,
+    fetch: (url, options) => fetch(url, options),
+    replace: (url) => (url === location.href ? location.reload() : location.replace(url)),
+    parse: (text) => new DOMParser().parseFromString(text, "text/html"),
+    // A browser has six connections for all tabs, so only a page that is in sight listens.
+    listen(look, stopped) {
+      let live;
+      const listen = () => {
+        live?.close();
+        if (document.hidden) return;
+        live = new EventSource("/live");
+        live.addEventListener("news", look);
+        live.onopen = () => (stopped(false), look());
+        live.onerror = () => (live.readyState === EventSource.CLOSED ? look() : stopped(true));
+      };
+      document.addEventListener("visibilitychange", listen);
+      listen();
+    }
   });
 }

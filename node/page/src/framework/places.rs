@@ -44,7 +44,8 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
             "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
             ..,
         ]
-        | ["documents" | "contracts", ..]
+        | ["documents" | "contracts" | "devices", ..]
+        | ["settings", "backup", ..]
         | ["first", "details"] => "/",
         _ => return None,
     })

@@ -55,7 +55,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
     let holdings = BTreeMap::from_iter(lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)));
-    let open = overview.companies.iter().filter(|(_, company)| !company.is_closed);
+    let open = overview.companies.iter().filter(|(_, company)| !company.is_closed && !company.is_device);
     let mut names = open.map(|(name, _)| name.as_str()).collect_vec();
     let others = context.page.features().other_companies(&context, wanted.one("q")).await?;
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
@@ -114,6 +114,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         (others.above_pager)
         (context.pager(names.len().max(others.found)))
         @if known > 0 { (action_to("/connect", "page-connect-title")) }
+        (crate::devices::loans_elsewhere(&context).await?)
         (others.last)
     })
 }
@@ -135,6 +136,9 @@ async fn one(context: PageContext, name: String) -> PageResult {
         context.hand_over(Handover::Unconnected(&name)).await?;
         return Ok(nothing_there(context).await);
     };
+    if peer.device {
+        return Ok(context.forward(crate::devices::HERE));
+    }
     if peer.peer != name {
         return Ok(context.forward(company_path(&peer.peer)));
     }

@@ -14,8 +14,8 @@ use crate::{
     asks::follow_choice,
     domain::{checked, identity},
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, ask_form::PURPOSES, back_to_company, bdi,
-        company_path, late, marked, mention_own, own_details, parts::*, record_path,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab, ask_form::PURPOSES,
+        back_to_company, bdi, company_path, late, marked, mention_own, own_details, parts::*, record_path,
     },
     rights::new::request_path,
     terms,
@@ -119,6 +119,7 @@ async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &
                 @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == TermsState::Countered) {
                     (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
                 }
+                (context.section(Section::Lending(peer)).await?)
                 (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
                 div.actions {
                     button.counts { (say("page-ask-lend")) }

@@ -3,9 +3,9 @@
 use futures::FutureExt;
 
 use crate::{
-    breaches, domain,
+    breaches, devices, domain,
     framework::{Reader, news::Source},
-    gifts, pairing, peers, rights, rules,
+    gifts, market_backup, pairing, peers, rights, rules,
 };
 
 pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
@@ -17,5 +17,7 @@ pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
         domain::news(reader).boxed(),
         pairing::retries::news(reader).boxed(),
         gifts::news(reader).boxed(),
+        devices::news(reader).boxed(),
+        market_backup::news(reader).boxed(),
     ]
 }

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, Lock, NodeReach, RunDoctor, Secret,
-    ShowStatus, Unlock, Url, VaultState,
+    ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -20,9 +20,13 @@ use axum::{
 use maud::{Markup, Render, html};
 use serde_json::json;
 
-use crate::framework::{
-    Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen, context::Sleeper, document::bare,
-    go, late, parts::*,
+use crate::{
+    framework::{
+        Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen, context::Sleeper,
+        document::bare, go, late, parts::*, time,
+    },
+    market_backup,
+    recovery::words_field,
 };
 
 pub fn routes() -> Routes {
@@ -41,8 +45,10 @@ pub fn routes() -> Routes {
 async fn settings(context: PageContext) -> PageResult {
     let status = context.call(ShowStatus::new().brief(context.is_company())).await?;
     let (copied, automatic_backups) = context.page.features().backups(&context).await?;
+    let kept = context.call(ShowMarketBackup::new()).await?;
+    let copied = copied.max(time(&kept.last));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
-    let is_old = days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
+    let is_old = !kept.is_kept_up() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
     let is_out_of_reach = context.is_company() && status.reach == NodeReach::None;
     let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
@@ -75,8 +81,12 @@ async fn settings(context: PageContext) -> PageResult {
                     Some(count) => (lead_line(msg!("page-copy-days", count))),
                     None => (lead_line("page-copy-never")),
                 }
-                form.actions method="post" action=(context.to("/settings/copy")) data-download {
-                    (main_button("page-copy-do"))
+                @if context.is_phone() {
+                    (action_to(market_backup::HERE, "page-copy-do"))
+                } @else {
+                    form.actions method="post" action=(context.to("/settings/copy")) data-download {
+                        (main_button("page-copy-do"))
+                    }
                 }
             }
         }
@@ -91,7 +101,8 @@ async fn settings(context: PageContext) -> PageResult {
             (link_line("/settings/check", "page-settings-check"))
         }
         (context.section(Section::Settings).await?)
-        (crate::markets::setting(status.reach.as_str()))
+        @if !context.is_company() { (crate::devices::setting()) }
+        (crate::markets::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
         section.part {
             (subheading("page-settings-in"))
             ul.ledger {
@@ -100,7 +111,7 @@ async fn settings(context: PageContext) -> PageResult {
                 }
                 (setting("page-words-word", "page-words-what", words_form(&context)))
                 @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
-                @if !context.page.host().is_of_shard() {
+                @if context.can_lock() {
                     @let button = context.post_button("", "second", "/lock", "page-lock-now");
                     (setting("page-lock", "page-lock-what", button))
                 }
@@ -129,6 +140,10 @@ async fn settings(context: PageContext) -> PageResult {
                 button.plain { (say("page-copy-do")) }
             }
             (automatic_backups)
+            @if !context.is_company() {
+                (market_backup::state(&kept))
+                (link_line(market_backup::HERE, "market-backup-title"))
+            }
         }
         section.part {
             (subheading("page-leaving"))
@@ -141,7 +156,7 @@ async fn settings(context: PageContext) -> PageResult {
                 ("ics", "page-export-events"),
                 ("csv&kind=transaction", "page-export-payments"),
                 ("csv&kind=consumption", "page-export-energy"),
-            ].into_iter().take(if context.is_company() { 2 } else { usize::MAX }) {
+            ].into_iter().take(if context.is_company() || context.is_phone() { 2 } else { usize::MAX }) {
                 p { a href={ "/settings/everything?format=" (wanted) } { (say(id)) } }
             }
         }
@@ -158,10 +173,13 @@ pub fn setting(title: impl Phrase, explanation: impl Phrase, control: Markup) ->
 }
 
 fn passphrase_form(context: &PageContext) -> Markup {
+    let is_protected = context.page.host().is_protected();
     let fields = html! {
-        (Field::passphrase("old", "page-passphrase-now")) (Field::new_passphrase("page-passphrase-new", false))
+        @if is_protected { (Field::passphrase("old", "page-passphrase-now")) }
+        (Field::new_passphrase("page-passphrase-new", false))
     };
-    context.folded_form("page-change-it", "/settings/passphrase", "page-change-it", fields)
+    let action = if is_protected { "page-change-it" } else { "page-passphrase-set" };
+    context.folded_form(action, "/settings/passphrase", action, fields)
 }
 
 fn words_form(context: &PageContext) -> Markup {
@@ -169,24 +187,13 @@ fn words_form(context: &PageContext) -> Markup {
 }
 
 async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
+    // Without the words, a forgotten passphrase would lock her out for good.
+    context.hand_over(Handover::NeedsWords("/settings")).await?;
     let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
     match context.try_call(ChangePassphrase::new().old(sent.secret("old")).next(Secret::new(new))).await {
         Ok(_) => Ok(context.done("/settings", "page-passphrase-changed")),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
-    }
-}
-
-pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
-    html! {
-        div.field {
-            label for="words" { (say("page-restore-words")) }
-            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
-                autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
-            {
-                (typed)
-            }
-        }
     }
 }
 
@@ -240,6 +247,7 @@ pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 
 /// A backup, which the 24 words open.
 async fn copy(context: PageContext) -> PageResult {
+    context.hand_over(Handover::NeedsWords("/settings#copies")).await?;
     let download =
         context.page.client().download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
     // With the length, the browser shows the progress and notices a download that was cut short.

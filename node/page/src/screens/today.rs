@@ -49,7 +49,8 @@ async fn today(context: PageContext) -> PageResult {
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
     let notes = context.section(Section::BelowNews).await?;
     let is_moving = agenda.open.iter().any(|item| item.link == "/move");
-    let moving = html! { @if has_address && !is_moving { p.small.soft { (say("page-moving")) } } };
+    let moving =
+        html! { @if has_address && !is_moving && !context.is_phone() { p.small.soft { (say("page-moving")) } } };
     if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
         let ways = html! { (ways) (notes) (moving) };
         let content = if has_address { what_now(first_name, &ways) } else { begin(&context, first_name, &ways) };

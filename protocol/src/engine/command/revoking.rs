@@ -190,6 +190,7 @@ impl Live {
         relationship.save(tx);
         crate::exchanges::rights::parcel::release(tx, &relationship)?;
         crate::exchanges::wishes::closed(tx, &relationship)?;
+        crate::exchanges::devices::blocked_here(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
         self.waits.tell(tx, ticket, command::Forget::output(revoked), telling);
         Ok(())

@@ -18,7 +18,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{arrival::PlannedAsk, domain::Claim},
+    peer::{arrival::PlannedAsk, domain::Claim, platform::Platform},
     wire::extras::Account,
 };
 
@@ -98,10 +98,16 @@ impl Scanned {
         addresses.iter().map(multiaddr).collect()
     }
 
-    /// The boxes at which a computer calls its maker. Beside an address that is open to all it needs none.
+    /// The addresses that this platform dials. A phone can dial none.
     #[must_use]
-    pub fn boxes(&self) -> Vec<BoxAddress> {
-        if any_is_open_to_all(&self.addresses()) { Vec::new() } else { self.named_boxes() }
+    pub fn addresses_for(&self, platform: Platform) -> Vec<String> {
+        if platform == Platform::Phone { Vec::new() } else { self.addresses() }
+    }
+
+    /// The boxes at which this platform calls its maker. It needs none if it can dial an address that is open to all.
+    #[must_use]
+    pub fn boxes(&self, platform: Platform) -> Vec<BoxAddress> {
+        if any_is_open_to_all(&self.addresses_for(platform)) { Vec::new() } else { self.named_boxes() }
     }
 
     /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
@@ -130,8 +136,8 @@ impl Scanned {
 
     /// All the markets that accepting it may contact, then and later.
     #[must_use]
-    pub fn markets(&self) -> Vec<MarketUrl> {
-        self.boxes().into_iter().map(|one| one.market).collect()
+    pub fn markets(&self, platform: Platform) -> Vec<MarketUrl> {
+        self.boxes(platform).into_iter().map(|one| one.market).collect()
     }
 
     /// Its text, without whatever stood around it.

@@ -21,7 +21,7 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{arrival::Arrival, domain, relationship::Relationship},
+    peer::{arrival::Arrival, domain, platform::Platform, relationship::Relationship},
     step::{
         command::PeerState,
         shared,
@@ -103,7 +103,8 @@ impl Pairings {
         if self.pairings.count(Load::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
-        let mut addresses = scanned.addresses();
+        let platform = Platform::of(tx)?;
+        let mut addresses = scanned.addresses_for(platform);
         let id = InvitationId::random(tx.rng);
         let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
@@ -111,15 +112,18 @@ impl Pairings {
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         pairing.wished_petname = petname;
-        (pairing.markets, pairing.is_inviter_public) = (scanned.markets(), any_is_open_to_all(&addresses));
+        (pairing.markets, pairing.is_inviter_public) = (scanned.markets(platform), any_is_open_to_all(&addresses));
         if let Scanned::Code(code) = &scanned {
             // A code is not used up, so its company need not hear of this. One with a box has private addresses, which
             // many nodes share.
             if let Some(peer) = pairing.connected_as.take().filter(|_| pairing.markets.is_empty()) {
                 return Err(Refusal::ConnectedAlready { peer }.into());
             }
-            let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
-            (pairing.code, pairing.tries, addresses) = (Some(code.name()), Some(Box::new(tries)), first);
+            pairing.code = Some(code.name());
+            if platform == Platform::Computer {
+                let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
+                (pairing.tries, addresses) = (Some(Box::new(tries)), first);
+            }
         }
         let text = Zeroizing::new(scanned.to_text());
         pairing.handshake = about_to_dial(tx, &text)?;

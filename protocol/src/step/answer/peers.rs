@@ -194,6 +194,8 @@ pub struct PeerView {
     pub self_named: bool,
     /// It began with a counter code or a chosen offer, so nobody compared the words then.
     pub by_code: bool,
+    /// Whether our person has marked it as another device of theirs.
+    pub is_device: bool,
     /// The six words of such a pairing, for comparing later. Empty for any other.
     pub words: Vec<String>,
     pub domain: Option<DomainView>,

@@ -38,7 +38,7 @@ struct Home {
 }
 
 fn open(store: &mut SimDisk, vault: Vault, now: Now, rng: &mut TestRng) -> Host {
-    let settings = Settings { name: "Ana".into(), kind: NodeKind::Person, carrier: false };
+    let settings = Settings::new("Ana", NodeKind::Person);
     let (host, step) = Host::open(store, vault, settings, now, rng).unwrap();
     store.commit(&step.writes).unwrap();
     host

@@ -1,10 +1,12 @@
-//! An in-memory store for tests and simulations.
+//! An in-memory store, for a phone's copy of its rows and for tests.
 //!
 //! A clone is a snapshot, so that a simulated crash is a clone taken before it.
 
 use std::{collections::BTreeMap, ops::Bound};
 
 use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
+
+use crate::limits::RESERVED_TABLE;
 
 /// A store whose rows are in memory, and are lost when it is dropped.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,7 +28,7 @@ impl View for MemoryStore {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
-        let start = crate::scan_start(prefix, after);
+        let start = scan_start(prefix, after);
         Ok(self
             .rows
             .range::<[u8], _>((Bound::Included(start.as_slice()), Bound::Unbounded))
@@ -39,7 +41,7 @@ impl View for MemoryStore {
 
 impl Store for MemoryStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
-        crate::refuse_reserved(batch);
+        refuse_reserved(batch);
         for (key, value) in batch.writes() {
             match value {
                 Some(value) => self.rows.insert(key.to_vec(), value.to_vec()),
@@ -60,4 +62,21 @@ impl Store for MemoryStore {
     fn engine(&self) -> &'static str {
         "memory"
     }
+}
+
+/// The inclusive lower bound for a scan of `prefix` that resumes after `after`.
+#[must_use]
+pub fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
+    match after {
+        Some(after) if after >= prefix => [after, &[0]].concat(),
+        _ => prefix.to_vec(),
+    }
+}
+
+/// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
+pub fn refuse_reserved(batch: &Batch) {
+    assert!(
+        batch.writes().all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),
+        "a key begins with the byte that engines keep for themselves"
+    );
 }

@@ -1,0 +1,97 @@
+//! A person's other devices. They are linked with the operations of pairing, which take `device`.
+
+pub use allod_protocol::exchanges::devices::LinkState;
+use allod_protocol::{
+    exchanges::devices::{DeviceView, Loan},
+    step::command::Delivery,
+};
+
+use crate::{Items, Time, ToldJson, Word, to_texts};
+
+operations! {
+    /// The devices that are linked, wait to be, or were blocked.
+    GET "/v1/devices" ListDevices -> Items<DeviceJson>;
+
+    /// Ends the link with a device for good. The loans of both devices stay as they are.
+    POST "/v1/devices/{name}/block" BlockDevice[name] -> DeviceJson;
+
+    /// Asks the linked device that lists this loan to take it back. It does so when it next runs.
+    POST "/v1/device-loans/{grant}/revoke" RevokeOnDevice[grant] -> DeviceRequestJson;
+}
+
+states!(LinkState);
+
+json_structs! {
+    /// Another device of the same person.
+    pub struct DeviceJson from device: DeviceView {
+        device: String = device.name,
+        /// `linked`, `blocked`, or `waiting`: the link was not begun under Devices there, or that has not arrived yet.
+        state: Word<LinkState> as String,
+        /// With `blocked`: whether that was done here. Otherwise the device did it, or a restore.
+        blocked_here?: bool = device.is_blocked_here,
+        last_seen: Option<Time>,
+        /// Its active loans, as it last listed them. After we block it, they stay listed for 90 days.
+        loans: Vec<DeviceLoanJson> = device.loans.into_iter().map(DeviceLoanJson::of).collect(),
+        /// How many more loans it has.
+        unlisted: u64 = device.unlisted.into(),
+        /// Its details that we lack, or that it changed later than we did. Nothing is adopted by itself.
+        newer: Vec<DeviceDetailJson> = Vec::from_iter(device.newer.into_iter().map(|(theirs, ours)| {
+            DeviceDetailJson { path: theirs.path().to_string(), value: theirs.value, ours }
+        })),
+    }
+
+    /// A loan that another device made. It holds no value.
+    pub struct DeviceLoanJson {
+        grant: String,
+        /// The holder's name on that device.
+        peer: String,
+        selectors: Vec<String>,
+        purpose: String,
+        until: Option<Time>,
+        /// Whether we have asked that device to take it back.
+        requested: bool,
+    }
+
+    /// A detail of `contact/me` as another device has it.
+    pub struct DeviceDetailJson {
+        path: String,
+        value: String,
+        ours: Option<String>,
+    }
+
+    /// A request to another device.
+    pub struct DeviceRequestJson {
+        device: String,
+        told: Vec<ToldJson>,
+    }
+}
+
+impl DeviceJson {
+    /// The id of the sentence about its state, which takes the facts `peer` and `when`.
+    #[must_use]
+    pub fn message(&self) -> &'static str {
+        match self.state.known() {
+            Some(LinkState::Linked) => "devices-state-linked",
+            Some(LinkState::Waiting) => "devices-state-waiting",
+            _ if self.blocked_here => "devices-blocked",
+            _ => "devices-state-ended",
+        }
+    }
+}
+
+impl DeviceRequestJson {
+    /// The id of the sentence that says what happens next, which takes the fact `peer`.
+    #[must_use]
+    pub fn message(&self) -> &'static str {
+        let has_it = self.told.iter().any(|told| told.state == Delivery::Delivered);
+        if has_it { "devices-request-delivered" } else { "devices-request-waits" }
+    }
+}
+
+impl DeviceLoanJson {
+    fn of((loan, requested): (Loan, bool)) -> Self {
+        let Loan { grant, peer, selectors, purpose, until } = loan;
+        let (grant, selectors, purpose) = (grant.to_string(), to_texts(selectors), purpose.to_string());
+        Self { grant, peer, selectors, purpose, until: until.map(Time), requested }
+    }
+}

@@ -1,0 +1,156 @@
+//! Opens a backup with the 24 words, and fills an empty store from it. The caller makes a home of that store.
+
+use std::io::Read;
+
+use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
+use allod_protocol::{
+    model::{
+        market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
+        time::Now,
+    },
+    operations::{
+        restore as incarnation,
+        review::{self, Waiting},
+    },
+    step::{
+        store::{Batch, Store, StoreFault, View},
+        table::Key,
+        tx::Tx,
+    },
+};
+use rand_core::CryptoRng;
+
+use crate::{
+    backup::{About, ClosedBackup, OpenBackup, ReadError, Rows},
+    failure::{Failure, NodeRefusal},
+    limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
+    market::client::Client,
+    system::Environment,
+};
+
+/// The row without which a home leaves its backup at a market alone. The first home may still renew that backup, and
+/// whoever has stolen the first home could open a newer one.
+pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
+/// The rows that hold a decision which must be made again after a restore. Without the first, counter codes are no
+/// longer tried. The second is the agreement to a move, which may have been cancelled since.
+const DROPPED: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
+
+/// Reads a backup's header.
+pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Failure> {
+    ClosedBackup::read(input).map_err(|error| read_failure(path, error))
+}
+
+/// Fetches the backup that a market keeps for these words. Returns it with that market's address.
+pub async fn fetch_backup(
+    environment: &'static dyn Environment,
+    market: &str,
+    words: &str,
+) -> Result<(Vec<u8>, String), Failure> {
+    let url = MarketUrl::parse(market).ok_or(NodeRefusal::BadMarket {})?;
+    let key = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?.backup_key();
+    let client = Client::new(environment, &MarketAccess { url: url.clone(), named_by: NamedBy::Us { proxy: None } });
+    let fetched = client.backup(&BoxSecret::of_backup(&key, &url)).await.map_err(|error| error.at(&url))?;
+    Ok((fetched.ok_or_else(|| NodeRefusal::NoMarketBackup { market: url.to_string() })?, url.to_string()))
+}
+
+/// A backup whose vault is open, and whose rows are still to be read.
+pub struct Opened<R> {
+    pub about: About,
+    pub vault: Vault,
+    rows: Rows<R>,
+    /// Where it came from, for error messages.
+    path: String,
+}
+
+impl<R: Read> Opened<R> {
+    /// Opens it with the words as they were typed.
+    pub fn new(backup: ClosedBackup<R>, path: String, words: &str) -> Result<Self, Failure> {
+        let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
+        let unread = |error: ReadError| read_failure(&path, error);
+        let OpenBackup { about, vault, rows } = backup.open(&phrase).map_err(unread)?;
+        let vault = Vault::read(&vault).map_err(|error| match error {
+            VaultError::Damaged => unread(ReadError::Damaged),
+            VaultError::Newer { version } => unread(ReadError::Newer { version: version.into() }),
+        })?;
+        let vault = vault.unlock_phrase(&phrase).map_err(|error| match error {
+            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+            UnlockError::Wrong | UnlockError::Damaged => unread(ReadError::Damaged),
+        })?;
+        Ok(Self { about, vault, rows, path })
+    }
+
+    /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a company has to review.
+    /// After a failure the store must be discarded.
+    pub fn fill(
+        &mut self,
+        store: &mut dyn Store,
+        clock: impl FnOnce() -> Now,
+        rng: &mut dyn CryptoRng,
+    ) -> Result<Waiting, Failure> {
+        let mut batch = Batch::new();
+        while let Some((key, value)) = self.rows.next_row().map_err(|error| read_failure(&self.path, error))? {
+            let size_bytes = batch.size_bytes() + key.len() + value.len();
+            if !batch.is_empty() && (size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX) {
+                store.commit(&std::mem::take(&mut batch))?;
+            }
+            batch.put(key, value);
+        }
+        store.commit(&batch).and_then(|()| store.check())?;
+        let (vault, kind, now) = (&self.vault, self.about.kind.into_kind(), clock());
+        step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?;
+        let mut tx = Tx::new(store, vault, rng, now);
+        DROPPED.into_iter().for_each(|name| tx.delete(&Key::meta(name)));
+        let (writes, _) = tx.finish();
+        store.commit(&writes)?;
+        Ok(review::waiting(&Tx::new(store, vault, rng, now))?)
+    }
+}
+
+/// Commits one step after another, until a step returns no cursor.
+pub fn step_by_step<At>(
+    store: &mut dyn Store,
+    mut step: impl FnMut(&dyn View, Option<At>) -> Result<(Batch, Option<At>), StoreFault>,
+) -> Result<(), StoreFault> {
+    let mut after = None;
+    loop {
+        let (writes, next) = step(&*store, after)?;
+        store.commit(&writes)?;
+        match next {
+            Some(_) => after = next,
+            None => return Ok(()),
+        }
+    }
+}
+
+fn read_failure(path: &str, error: ReadError) -> Failure {
+    let path = path.to_owned();
+    match error {
+        ReadError::File(error) => NodeRefusal::BackupUnread { path, detail: error.to_string() },
+        ReadError::NoBackup => NodeRefusal::NoBackup { path },
+        ReadError::Newer { version } => NodeRefusal::BackupNewer { path, version },
+        ReadError::Damaged => NodeRefusal::BackupDamaged { path },
+        ReadError::WrongPhrase => NodeRefusal::BackupWrongPhrase { path },
+    }
+    .into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::memory_store::MemoryStore;
+
+    #[test]
+    fn each_of_many_peers_is_begun_anew() {
+        let mut store = MemoryStore::default();
+        let begun = step_by_step(&mut store, |view, after: Option<u8>| {
+            let number = after.map_or(0, |after| after + 1);
+            // Each step sees what the one before it wrote.
+            assert_eq!(view.scan(&[], None, usize::MAX)?.len(), usize::from(number));
+            let mut writes = Batch::new();
+            writes.put(vec![number], Vec::new());
+            Ok((writes, Some(number).filter(|number| *number < 5)))
+        });
+        begun.unwrap();
+        assert_eq!(store.scan(&[], None, usize::MAX).unwrap().len(), 6);
+    }
+}

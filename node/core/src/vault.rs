@@ -1,0 +1,71 @@
+//! Opens a vault and sets its passphrase, wherever its bytes are kept.
+
+use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
+use rand_core::CryptoRng;
+use unicode_normalization::UnicodeNormalization;
+use zeroize::Zeroizing;
+
+use crate::failure::{Failure, NodeRefusal};
+
+/// The secret that opens a vault.
+pub enum Key {
+    Passphrase(Zeroizing<String>),
+    /// The 24 words, as they were typed.
+    Phrase(Zeroizing<String>),
+    /// No secret, for a vault without a passphrase.
+    None,
+}
+
+impl Key {
+    /// Unlocks a vault. A passphrase blocks the thread for a quarter of a second.
+    pub fn open(&self, locked: &LockedVault) -> Result<Vault, Failure> {
+        let (opened, wrong) = match self {
+            Self::Passphrase(_) if locked.protection() == ProtectionKind::None => {
+                return Err(NodeRefusal::NoPassphraseSet {}.into());
+            }
+            Self::None if locked.protection() == ProtectionKind::Passphrase => {
+                return Err(NodeRefusal::NoPassphrase {}.into());
+            }
+            Self::Passphrase(passphrase) => {
+                let passphrase = normalized(passphrase);
+                (locked.unlock_passphrase(passphrase.as_bytes()), NodeRefusal::WrongPassphrase {})
+            }
+            Self::Phrase(words) => {
+                let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
+                (locked.unlock_phrase(&phrase), NodeRefusal::WrongPhrase {})
+            }
+            Self::None => (locked.unlock_open(), NodeRefusal::VaultDamaged {}),
+        };
+        opened.map_err(|error| match error {
+            UnlockError::Wrong => wrong.into(),
+            UnlockError::Damaged => NodeRefusal::VaultDamaged {}.into(),
+            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+        })
+    }
+}
+
+/// Reads a vault's bytes without unlocking it.
+pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
+    Vault::read(bytes).map_err(|error| match error {
+        VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
+        VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
+    })
+}
+
+/// Sets the vault's passphrase, or none. Takes a quarter of a second.
+pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
+    let normalized = passphrase.map(normalized);
+    vault.set_passphrase(
+        normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes())),
+        rng,
+    );
+}
+
+/// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
+#[must_use]
+pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
+    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
+    let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
+    normalized.extend(passphrase.nfc());
+    normalized
+}

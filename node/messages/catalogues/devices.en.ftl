@@ -1,0 +1,83 @@
+## Errors.
+
+lending-to-device = { $peer } is one of your devices. It can’t borrow from you or lend for you.
+    .try = allod devices
+not-a-device = That code isn’t from one of your devices, so nothing was linked.
+    .try = allod devices add
+no-such-device = You have no device called { $name }.
+    .try = allod devices
+no-such-device-loan = None of your linked devices has a loan with the id { $id }.
+    .try = allod devices
+too-many-devices = You can link up to { $most } devices. Block one that you no longer use first.
+    .try = allod devices block NAME
+node-devices-of-company = Only a person can link devices.
+    .try = allod invite
+
+## Output.
+
+devices-none = You haven’t linked another device. To link your phone, type: allod devices add
+devices-invite-how = On your other device, open Settings, then Devices, and scan this. Or run there: allod devices add CODE
+    It works until { $expires }.
+devices-warning = Only continue if both devices are yours and in front of you. The other one will see your contact details and who you lend to, and can take your loans back. No company will ever ask you to do this.
+devices-paired = You’ve confirmed { $peer }. It’s linked once it has confirmed this device too.
+devices-state-linked = { $peer } is linked. Last contact: { $when }.
+devices-state-waiting = { $peer } isn’t linked yet, and gets nothing. If this doesn’t change, block it and start again under Devices on both.
+devices-state-ended = { $peer } is no longer linked. It blocked this device, or one of the two was restored from a backup.
+devices-blocked = { $peer } is blocked. It gets nothing new from this device, and can’t take anything back.
+devices-blocked-loans = Loans made on that device continue. To take them back, restore its backup with its own 24 words, or write to each company. A phone’s loans stop 90 days after Allod was last opened on it.
+devices-loan = { $peer } has { $things }. To take it back: allod devices revoke { $id }
+devices-loan-requested = { $peer } has { $things }. You’ve asked that device to take it back.
+devices-loan-blocked = { $peer } had { $things } when that device was last in contact.
+devices-unlisted = { $count ->
+        [one] One older loan is only shown on that device.
+       *[other] { $count } older loans are only shown on that device.
+    }
+devices-newer = It has a newer value for { $things }. To use it here too: allod set { $line }
+devices-request-delivered = { $peer } has received your request, and takes the loan back.
+devices-request-waits = Your request is waiting for { $peer }. The loan continues until Allod next runs there.
+
+## Events and history.
+
+event-device = { $peer } sent an update
+log-device-marked = agreed to link the two devices
+log-device-state = showed its contact details and its list of loans
+log-device-take-back = asked for a loan to be taken back
+
+## The page.
+
+devices-page = Devices
+devices-page-lead = Link your phone and your computer. Each then shows the other’s loans and can take them back, but can’t lend for it.
+devices-page-see = Link or block a device
+devices-page-link = Link a device
+devices-page-how = Open Devices on both. Show the code on one, and scan it with the other. Each keeps its own data and its own 24 words.
+devices-page-theirs = Scan the other device’s code
+devices-page-ours = Or show this one’s
+devices-market = A phone can only reach this computer through a market.
+devices-page-scan = Scan this with your other device
+devices-page-until = On that device, open Settings, then Devices. The code works until { $time }. Keep this page open.
+devices-page-words = Does your other device show the same six words?
+devices-page-phone = Phone
+devices-page-computer = Computer
+devices-page-lent-from = Lent from { $peer }
+devices-page-loan = { $peer } has { $things } { $until }.
+devices-page-take-back = Take it back
+devices-page-take-back-title = Take { $things } back from { $peer }?
+devices-page-take-back-how = Only { $peer } can end this loan, so Allod will ask it to. If it’s switched off or Allod is closed there, the loan continues until Allod next runs there.
+devices-page-block = Block this device
+devices-page-block-title = Block { $peer }?
+devices-page-block-what = It will get nothing new from this device, and won’t be able to take anything back. Whoever has it may remember what it has already shown. To use it again, you’ll have to link it again.
+devices-page-newer = { $peer } has newer details about you
+devices-page-changed = { $label }: { $value } instead of { $ours }
+devices-page-added = { $label }: { $value }
+devices-page-adopt-how = If you use them here, companies that you keep up to date will get them too.
+devices-page-adopt = Use them here too
+
+## Help.
+
+help-devices = Lists your other devices and their loans
+help-devices-add = Links your phone or another computer; start this on both
+help-devices-add-code = The code that the other device shows [default: show a code]
+help-devices-block = Blocks a lost device for good
+help-devices-block-name = Its name in allod devices
+help-devices-revoke = Asks another device to take back one of its loans
+help-devices-revoke-id = The loan’s id in allod devices

@@ -1,0 +1,83 @@
+## Erreurs.
+
+lending-to-device = { $peer } est l’un de vos appareils. Il ne peut ni vous emprunter des informations ni en prêter à votre place.
+    .try = allod devices
+not-a-device = Ce code ne vient pas de l’un de vos appareils. Rien n’a été associé.
+    .try = allod devices add
+no-such-device = Aucun de vos appareils ne s’appelle { $name }.
+    .try = allod devices
+no-such-device-loan = Aucun de vos appareils associés n’a de prêt avec l’identifiant { $id }.
+    .try = allod devices
+too-many-devices = Vous pouvez associer jusqu’à { $most } appareils. Bloquez d’abord un appareil que vous n’utilisez plus.
+    .try = allod devices block NOM
+node-devices-of-company = Seule une personne peut associer des appareils.
+    .try = allod invite
+
+## Sorties.
+
+devices-none = Vous n’avez associé aucun autre appareil. Pour associer votre téléphone, tapez : allod devices add
+devices-invite-how = Sur votre autre appareil, ouvrez Réglages, puis Appareils, et scannez ce code. Ou tapez-y : allod devices add CODE
+    Il est valable jusqu’au { $expires }.
+devices-warning = Ne continuez que si les deux appareils sont à vous et devant vous. L’autre verra vos coordonnées et à qui vous prêtez, et pourra reprendre vos prêts. Aucune entreprise ne vous demandera jamais de le faire.
+devices-paired = Vous avez confirmé { $peer }. L’association sera faite dès qu’il aura aussi confirmé cet appareil.
+devices-state-linked = { $peer } est associé. Dernier contact : { $when }.
+devices-state-waiting = { $peer } n’est pas encore associé et ne reçoit rien. Si cela ne change pas, bloquez-le et recommencez depuis Appareils sur les deux.
+devices-state-ended = { $peer } n’est plus associé. Il a bloqué cet appareil, ou l’un des deux a été restauré à partir d’une sauvegarde.
+devices-blocked = { $peer } est bloqué. Il ne reçoit plus rien de cet appareil et ne peut rien reprendre.
+devices-blocked-loans = Les prêts faits sur cet appareil-là continuent. Pour les reprendre, restaurez sa sauvegarde avec ses propres 24 mots, ou écrivez à chaque entreprise. Les prêts d’un téléphone s’arrêtent 90 jours après la dernière ouverture d’Allod.
+devices-loan = { $peer } a { $things }. Pour le reprendre : allod devices revoke { $id }
+devices-loan-requested = { $peer } a { $things }. Vous avez demandé à cet appareil de le reprendre.
+devices-loan-blocked = { $peer } avait { $things } lors du dernier contact avec cet appareil.
+devices-unlisted = { $count ->
+        [one] Un prêt plus ancien n’est affiché que sur cet appareil-là.
+       *[other] { $count } prêts plus anciens ne sont affichés que sur cet appareil-là.
+    }
+devices-newer = Il a une valeur plus récente pour { $things }. Pour l’utiliser ici aussi : allod set { $line }
+devices-request-delivered = { $peer } a reçu votre demande et reprend le prêt.
+devices-request-waits = Votre demande attend { $peer }. Le prêt continue jusqu’à ce qu’Allod y soit de nouveau ouvert.
+
+## Événements et historique.
+
+event-device = { $peer } a envoyé une mise à jour
+log-device-marked = a accepté d’associer les deux appareils
+log-device-state = a montré ses coordonnées et la liste de ses prêts
+log-device-take-back = a demandé la reprise d’un prêt
+
+## La page.
+
+devices-page = Appareils
+devices-page-lead = Associez votre téléphone et votre ordinateur. Chacun affiche alors les prêts de l’autre et peut les reprendre, mais ne peut pas prêter à sa place.
+devices-page-see = Associer ou bloquer un appareil
+devices-page-link = Associer un appareil
+devices-page-how = Ouvrez Appareils sur les deux. Affichez le code sur l’un et scannez-le avec l’autre. Chacun garde ses propres données et ses propres 24 mots.
+devices-page-theirs = Scanner le code de l’autre appareil
+devices-page-ours = Ou afficher celui de cet appareil
+devices-market = Un téléphone ne peut joindre cet ordinateur que par un marché.
+devices-page-scan = Scannez ce code avec votre autre appareil
+devices-page-until = Sur cet appareil-là, ouvrez Réglages, puis Appareils. Le code est valable jusqu’à { $time }. Laissez cette page ouverte.
+devices-page-words = Votre autre appareil affiche-t-il les mêmes six mots ?
+devices-page-phone = Téléphone
+devices-page-computer = Ordinateur
+devices-page-lent-from = Prêté depuis { $peer }
+devices-page-loan = { $peer } a { $things } { $until }.
+devices-page-take-back = Le reprendre
+devices-page-take-back-title = Reprendre { $things } à { $peer } ?
+devices-page-take-back-how = Seul { $peer } peut mettre fin à ce prêt : Allod va donc le lui demander. S’il est éteint ou si Allod y est fermé, le prêt continue jusqu’à ce qu’Allod y soit de nouveau ouvert.
+devices-page-block = Bloquer cet appareil
+devices-page-block-title = Bloquer { $peer } ?
+devices-page-block-what = Il ne recevra plus rien de cet appareil et ne pourra rien reprendre. La personne qui l’a peut se souvenir de ce qu’il a déjà affiché. Pour le réutiliser, il faudra l’associer de nouveau.
+devices-page-newer = { $peer } a des informations plus récentes sur vous
+devices-page-changed = { $label } : { $value } au lieu de { $ours }
+devices-page-added = { $label } : { $value }
+devices-page-adopt-how = Si vous les utilisez ici, les entreprises que vous tenez à jour les recevront aussi.
+devices-page-adopt = Les utiliser ici aussi
+
+## Aide.
+
+help-devices = Liste vos autres appareils et leurs prêts
+help-devices-add = Associe votre téléphone ou un autre ordinateur ; à lancer sur les deux
+help-devices-add-code = Le code qu’affiche l’autre appareil [par défaut : afficher un code]
+help-devices-block = Bloque définitivement un appareil perdu
+help-devices-block-name = Son nom dans allod devices
+help-devices-revoke = Demande à un autre appareil de reprendre l’un de ses prêts
+help-devices-revoke-id = L’identifiant du prêt dans allod devices

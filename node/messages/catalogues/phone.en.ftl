@@ -1,0 +1,37 @@
+## Errors.
+
+reference-on-phone = This company wants to look up your details each time instead of keeping a copy. That needs a computer that stays on, so you can’t lend this from a phone.
+    .try = Allod on a computer
+node-markets-code-not-for-phones = This code doesn’t work on a phone, because it names no market. Use it on a computer, or ask for a new code that has one.
+    .try = Allod on a computer
+node-company-on-phone = This is a company’s backup. It can only be restored on a computer.
+    .try = allod restore FILE
+
+## The page.
+
+phone-welcome = Welcome to Allod
+phone-trust = <b>This app comes from { $host }.</b> Whoever runs that site can change the app, and could then read everything in it. A phone also always needs a market: a website that passes on your sealed messages.
+phone-shared-domain = <b>This app comes from { $host }, which shares its domain with this company or its market.</b> They could change the app and read everything in it. Get Allod from an independent site instead.
+phone-markets-lead = The other side chose this market. Allod will contact them there, now and in future. Nothing has been contacted yet.
+phone-home-screen = First, add Allod to your Home Screen
+phone-home-screen-how = Tap Share, then Add to Home Screen. Open Allod from there and scan the code again. In a tab, your iPhone clears your data after seven days without a visit.
+phone-not-lasting = <b>Your browser may clear Allod’s data.</b> You couldn’t take this back from here then, so make a backup afterwards.
+phone-no-backup = If you lose this phone or your browser clears its data, you’ll need a backup to take your loans back.
+phone-back-up = Back up
+phone-open-by = <b>Open Allod again by { $day }.</b> After that, companies can’t read what you keep up to date for them until you next open it.
+phone-words-why = You’ll need them to open a backup, or if you forget a passphrase. They don’t contain any of your data.
+phone-own-code = To show a code, this phone needs a market of its own.
+markets-reach-phone = A phone always needs a market. Each company’s code names one, so you only need your own to show a code.
+
+## What the app says without its engine. `cargo xtask web` puts these into index.html, so they are plain single lines.
+
+shell-starting = Allod is starting. If nothing happens, switch on JavaScript or update your browser.
+shell-lacking = This browser can’t run Allod. Open the link in an up-to-date version of Safari, Chrome or Firefox, and not in a private tab or inside another app.
+shell-shared-address = Allod won’t start here, because other pages at this address could read your data. Whoever provides it must give it a web address of its own.
+shell-no-storage = Your browser won’t let Allod store its data. Allow this site to store data, leave private browsing or free up some space.
+shell-not-loaded = Allod couldn’t be downloaded. Check your internet connection.
+shell-elsewhere = Allod is now open in another tab. You can close this one.
+shell-not-saved = Allod couldn’t save to this phone, so it has stopped. Free up some space if it’s full. Then open Allod again, and check whether your last step was saved.
+shell-crashed = Allod has stopped unexpectedly. Open it again, and check whether your last step was saved.
+shell-unreadable = Allod can’t open the data on this phone, and hasn’t changed it.
+shell-again = Open Allod again

@@ -1,0 +1,178 @@
+//! Screens that link, list and block the person's other devices, and ask one of them to take a loan back.
+
+use allod_api::{BlockDevice, DeviceDetailJson, DeviceJson, LinkState, ListDevices, RevokeOnDevice, Url};
+use allod_client::ClientError;
+use allod_messages::things::{purpose, selector_label};
+use maud::{Markup, Render, html};
+
+pub use crate::pairing::DEVICES as HERE;
+use crate::{
+    framework::{
+        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention, mention_own,
+        nothing_there, parts::*, time,
+    },
+    pairing::{Aim, code_fields, show_form},
+};
+
+pub fn routes() -> Routes {
+    Routes::new().get(HERE, list).get_post("/devices/block", block_first, block).get_post(
+        "/devices/take-back",
+        take_back_first,
+        take_back,
+    )
+}
+
+/// The entry on the Settings screen.
+pub fn setting() -> Markup {
+    html! { section.part { (subheading("devices-page")) (paragraph("devices-page-lead")) (link_line(HERE, "devices-page-see")) } }
+}
+
+async fn list(context: PageContext) -> PageResult {
+    let devices = context.items(ListDevices::new()).await?;
+    context.screen(Tab::Settings, "devices-page").show(html! {
+        (back("/settings", "page-place-settings"))
+        (heading("devices-page", "devices-page-lead"))
+        @for device in &devices { (one(&context, device)) }
+        section.part { (subheading("devices-page-link")) (paragraph("devices-page-how")) }
+        div.sides.even {
+            section.part {
+                h3 { (say("devices-page-theirs")) }
+                form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) {
+                    (hidden_field("device", "yes"))
+                    (code_fields(""))
+                    (submit("page-go-on"))
+                }
+            }
+            section.part { h3 { (say("devices-page-ours")) } (show_form(&context, Aim::Device).await?) }
+        }
+    })
+}
+
+fn one(context: &PageContext, device: &DeviceJson) -> Markup {
+    let (peer, is_blocked) = (&device.device, device.state == LinkState::Blocked);
+    html! {
+        section.part {
+            h2 { (bdi(peer)) }
+            p { (msg!(device.message(), peer, when = locale().when(&device.last_seen))) }
+            @if !device.newer.is_empty() {
+                div.note {
+                    (bold_line(say_about("devices-page-newer", peer)))
+                    p { (differences(&device.newer)) }
+                    (adoption(context.to(adoption_path(HERE)), &device.newer))
+                }
+            }
+            @if is_blocked && !device.loans.is_empty() { (remark("devices-blocked-loans")) }
+            (loans(device))
+            @if !is_blocked {
+                (second_action_to(Url::new("/devices/block").with("device", peer), "devices-page-block"))
+            }
+        }
+    }
+}
+
+fn loans(device: &DeviceJson) -> Markup {
+    let line = |loan: &allod_api::DeviceLoanJson| {
+        let (things, until) = (mention(&loan.selectors), locale().until(time(&loan.until)));
+        html! {
+            p { (msg!("devices-page-loan", peer = &loan.peer, things, until)) }
+            @if device.state == LinkState::Linked {
+                @if loan.requested {
+                    (aside(say_about("devices-request-waits", &device.device)))
+                } @else {
+                    @let path = Url::new("/devices/take-back").with("loan", &loan.grant);
+                    p { a href=(path.as_str()) { (with_unseen("devices-page-take-back", bdi(&loan.peer))) } }
+                }
+            }
+        }
+    };
+    html! {
+        @if !device.loans.is_empty() { (ledger(&device.loans, line)) }
+        @if device.unlisted > 0 { (aside(msg!("devices-unlisted", count = device.unlisted))) }
+    }
+}
+
+/// The part of Companies with the loans that linked devices have made.
+pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError> {
+    let devices = context.items(ListDevices::new()).await?;
+    Ok(html! {
+        @for device in devices.iter().filter(|device| device.state == LinkState::Linked && !device.loans.is_empty()) {
+            section.part { h2 { (say_about("devices-page-lent-from", &device.device)) } (loans(device)) }
+        }
+    })
+}
+
+async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
+    let devices = context.items(ListDevices::new()).await?;
+    let id = wanted.one("loan");
+    let found = devices.iter().find_map(|device| Some((device, device.loans.iter().find(|loan| loan.grant == id)?)));
+    let Some((device, loan)) = found else { return Ok(nothing_there(context).await) };
+    let title = msg!("devices-page-take-back-title", peer = &loan.peer, things = mention_own(&loan.selectors));
+    context.question(Tab::Companies, "devices-page-take-back").show(html! {
+        (back("/companies", "page-place-companies"))
+        (heading(title, msg!("page-lend-purpose", purpose = purpose(&locale(), &loan.purpose))))
+        p { (say_about("devices-page-take-back-how", &device.device)) }
+        (remark(say_about("page-ask-may-remember", &loan.peer)))
+        (context.confirm("/devices/take-back", &[("loan", &loan.grant)], "devices-page-take-back", "/companies", "page-not-now"))
+    })
+}
+
+async fn take_back(context: PageContext, sent: FormData) -> PageResult {
+    let asked = context.call_or_back(RevokeOnDevice::new(sent.one("loan")), "/companies").await?;
+    Ok(context.tell("/companies", say_about(asked.message(), &asked.device)))
+}
+
+async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
+    let peer = wanted.one("device");
+    if context.items(ListDevices::new()).await?.iter().all(|device| device.device != peer) {
+        return Ok(nothing_there(context).await);
+    }
+    context.question(Tab::Settings, "devices-page-block").show(html! {
+        (back(HERE, "devices-page"))
+        (headline(say_about("devices-page-block-title", peer)))
+        ul.terms { (term_item("devices-page-block-what")) (term_item("devices-blocked-loans")) }
+        (context.confirm("/devices/block", &[("device", peer)], "devices-page-block", HERE, "page-not-now"))
+    })
+}
+
+async fn block(context: PageContext, sent: FormData) -> PageResult {
+    let blocked = context.call_or_back(BlockDevice::new(sent.one("device")), HERE).await?;
+    Ok(context.done(HERE, say_about("devices-blocked", &blocked.device)))
+}
+
+/// Renders each new value beside the one that it would replace.
+fn differences(newer: &[DeviceDetailJson]) -> Markup {
+    let line = |detail: &DeviceDetailJson| {
+        let (label, value) = (selector_label(&locale(), &detail.path), html! { span.yours { (bdi(&detail.value)) } });
+        match &detail.ours {
+            Some(ours) => say(msg!("devices-page-changed", label, value, ours)),
+            None => say(msg!("devices-page-added", label, value)),
+        }
+    };
+    html! { @for detail in newer { (line(detail)) br; } (say("devices-page-adopt-how")) }
+}
+
+fn adoption_path(then: &str) -> Url {
+    Url::new("/set/again").with("then", then)
+}
+
+/// The form holds the values that were shown, so that a device can't change them before the tap.
+fn adoption(action: String, newer: &[DeviceDetailJson]) -> Markup {
+    html! {
+        form method="post" action=(action) {
+            @for detail in newer { (hidden_field(&detail.path, detail.value.render())) }
+            (second_button("devices-page-adopt"))
+        }
+    }
+}
+
+/// Returns a news item for each device that has newer details.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let item = |DeviceJson { device, newer, .. }: DeviceJson| {
+        let values = Vec::from_iter(newer.iter().map(|detail| (&detail.path, &detail.value)));
+        Item::new(Rank::NewCompany, say_about("devices-page-newer", &device), HERE, differences(&newer))
+            .action_form(adoption(reader.to(adoption_path("/")), &newer))
+            .cause(format!("{values:?}"))
+            .done_as("page-today-ignore")
+    };
+    Ok(reader.items(ListDevices::new()).await?.into_iter().filter(|one| !one.newer.is_empty()).map(item).collect())
+}

@@ -1,0 +1,104 @@
+//! The screen on which a person chooses a market for her backup, and what other screens say about that backup.
+
+use allod_api::{
+    ListMarkets, ListPeers, MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup, StopMarketBackup,
+    Text,
+};
+use allod_client::ClientError;
+use allod_core::http_client::host_of;
+use allod_protocol::step::command::PeerState;
+use itertools::Itertools;
+use maud::{Markup, Render, html};
+
+use crate::framework::{
+    Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, late, parts::*,
+};
+
+pub const HERE: &str = "/settings/backup";
+
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, choose, set).post("/settings/backup/stop", stop)
+}
+
+/// Says how the backup stands.
+pub fn state(kept: &MarketBackupJson) -> Markup {
+    html! {
+        p { (msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
+        @for market in &kept.deleting { (late_line(msg!("market-backup-deleting", market))) }
+    }
+}
+
+async fn choose(context: PageContext) -> PageResult {
+    context.hand_over(Handover::NeedsWords(HERE)).await?;
+    let kept = context.call(ShowMarketBackup::new()).await?;
+    let mut peers = context.items(ListPeers::new()).await?;
+    peers.retain(|peer| peer.state != PeerState::Closed);
+    let ours = context.items(ListMarkets::new()).await?.into_iter().map(|one| one.market).collect_vec();
+    let known = kept.market.iter().chain(&ours).chain(peers.iter().flat_map(|peer| &peer.markets)).unique();
+    let option = |(place, market): (usize, &String)| {
+        let users = peers.iter().filter(|peer| !ours.contains(market) && peer.markets.contains(market));
+        let users = users.map(|peer| &peer.peer).collect_vec();
+        let hint = html! {
+            (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
+            @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = some_names(&users))) }
+        };
+        Choice::radio("market", &format!("market{place}"), market).titled(market.render(), hint)
+    };
+    context.question(Tab::Settings, "market-backup-title").show(html! {
+        (back("/settings", "page-place-settings"))
+        (heading("market-backup-title", "market-backup-lead"))
+        @if kept.state != MarketBackupState::Off || !kept.deleting.is_empty() { div.note { (state(&kept)) } }
+        @if kept.state == MarketBackupState::Restored { (late_line("market-backup-thief")) }
+        form.stack method="post" action=(context.to(HERE)) data-still {
+            fieldset.part {
+                (legend("market-backup-which"))
+                div.choices { @for known in known.enumerate() { (option(known)) } }
+                (Field::text("other", hinted("market-backup-other", "market-backup-other-who"), ""))
+            }
+            (remark("market-backup-words"))
+            (submit_or("market-backup-do", "/", "page-not-now"))
+        }
+        @if kept.market.is_some() {
+            (context.post_button("actions", "second", "/settings/backup/stop", "market-backup-stop"))
+        }
+        (link_line("/settings#copies", "market-backup-file"))
+    })
+}
+
+async fn set(context: PageContext, sent: FormData) -> PageResult {
+    context.hand_over(Handover::NeedsWords(HERE)).await?;
+    let Some(market) = sent.some("other").or(sent.some("market")) else {
+        return Ok(context.tell(HERE, late(say("market-backup-none-chosen"))));
+    };
+    let kept = context.call_or_back(SetMarketBackup::new(market), HERE).await?;
+    Ok(context.done("/", msg!("market-backup-restore-how", market = kept.market.as_text())))
+}
+
+async fn stop(context: PageContext) -> PageResult {
+    let kept = context.call(StopMarketBackup::new()).await?;
+    Ok(context.tell("/settings", if kept.deleting.is_empty() { say("market-backup-stopped") } else { state(&kept) }))
+}
+
+/// Says what becomes of the backup when something is removed.
+pub async fn holding(context: &PageContext) -> Markup {
+    let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else { return Markup::default() };
+    let id = if kept.state == MarketBackupState::Restored { "market-backup-holds" } else { "market-backup-replaced" };
+    html! { @if let Some(market) = &kept.market { (term_item(msg!(id, market))) } }
+}
+
+/// Returns a news item while the market has a backup that differs from the home.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let kept = reader.call(ShowMarketBackup::new()).await?;
+    let is_well = kept.deleting.is_empty() && (kept.is_kept_up() || kept.market.is_none());
+    let (path, action) = match kept.state.known() {
+        Some(MarketBackupState::TooLarge) => ("/settings#copies", "market-backup-file"),
+        _ => (HERE, "market-backup-see"),
+    };
+    let market = kept.market.as_text();
+    let line = match kept.deleting.first() {
+        Some(market) if kept.is_kept_up() || kept.market.is_none() => msg!("market-backup-deleting", market),
+        _ => msg!(kept.message(), market, kept = u64::from(kept.last.is_some())),
+    };
+    let item = || Item::new(Rank::Waits, "market-backup-news", path, line).action(path, action).lasting();
+    Ok(Vec::from_iter((!is_well).then(item)))
+}

@@ -1,0 +1,123 @@
+//! The screens on which a phone's app opens: its first visit, and a code that came as a link.
+//!
+//! The first visit is one screen, since its reader may be standing at a counter. The 24 words and a passphrase come
+//! later. Anybody can make a link, so opening one contacts nobody and changes nothing.
+
+use allod_api::{Url, invitation_markets};
+use allod_core::{failure::NodeRefusal, own_name::node_name, restore::Opened};
+use allod_messages::{Lang, things::texts};
+use allod_protocol::peer::{pairing::invitation::read_invitation, platform::Platform};
+use axum::{extract::Multipart, http::StatusCode, response::Response};
+use maud::{Markup, html};
+
+use super::notes;
+use crate::{
+    framework::{
+        Field, FormData, Locale, PageContext, PageResult, Routes, document::bare, get, go, parts::*, set_own_detail,
+    },
+    pairing::{self, Aim},
+    recovery::{self, why_failed},
+};
+
+/// The largest backup that a phone restores. It keeps all its rows in memory.
+const BACKUP_MAX_BYTES: usize = 64 * 1024 * 1024;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/scanned", scanned)
+        .get_post("/first", welcome, create)
+        .post("/first/language", language)
+        .route("/first/restore", get(ask_to_restore).post(restore))
+        .body_limit(BACKUP_MAX_BYTES)
+}
+
+/// The markets that a code names, or the sentence that says why a phone can't use it.
+fn markets_of(code: &str) -> Result<Vec<String>, String> {
+    let scanned = read_invitation(code).map_err(|_| say_text("page-connect-not-a-code"))?;
+    let markets = invitation_markets(&scanned, Platform::Phone);
+    if markets.is_empty() { Err(say_text((NodeRefusal::CodeNotForPhones {}).id())) } else { Ok(markets) }
+}
+
+async fn scanned(context: PageContext, given: FormData) -> PageResult {
+    let code = given.exact("text");
+    if context.page.host().is_first_visit() {
+        return Ok(go(Url::new("/first").with("text", code)));
+    }
+    match markets_of(code) {
+        Ok(markets) => pairing::markets_question(&context, code, Aim::Company, &texts(&markets)).await,
+        Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
+    }
+}
+
+async fn welcome(context: PageContext, given: FormData) -> PageResult {
+    if !context.page.host().is_first_visit() {
+        return Ok(go("/"));
+    }
+    let (code, other) = (given.some("text"), lang().pick(Lang::French, Lang::English));
+    let markets = code.map(markets_of);
+    let name = hinted("page-first-name", "page-first-name-where");
+    let content = html! {
+        (context.said_first())
+        div.top.request { h1 { (say("phone-welcome")) } (lead_line("page-first-what")) }
+        @if context.phone().browser().is_iphone_tab { (note("phone-home-screen", "phone-home-screen-how")) }
+        (context.form("/first", html! {
+            (Field { complete: "name", ..Field::text("name", name, given.one("name")) }.checked(context.said.is_some()))
+            (notes::trust(&context))
+            @match (code, &markets) {
+                (Some(code), Some(Ok(markets))) => {
+                    (pairing::named_markets(&context, code, &texts(markets)).await?)
+                    (submit("page-markets-accept-do"))
+                },
+                (_, Some(Err(why))) => { div.note.bad { p { (why) } } (submit("page-go-on")) },
+                _ => (submit("page-go-on")),
+            }
+        }))
+        p.soft { (say("page-first-before")) " " (link_to("/first/restore", "page-first-use-words")) }
+        form method="post" action=(context.to("/first/language")) {
+            (hidden_field("text", code.unwrap_or_default()))
+            button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {
+                (Locale::new(other).say("page-first-language"))
+            }
+        }
+    };
+    Ok(bare(StatusCode::OK, "phone-welcome", &content))
+}
+
+async fn language(context: PageContext, sent: FormData) -> Response {
+    context.page.host().speak(sent.lang());
+    go(Url::new("/first").with_some("text", sent.some("text")))
+}
+
+async fn create(mut context: PageContext, sent: FormData) -> PageResult {
+    let made = match node_name(sent.one("name")) {
+        Ok(name) => context.phone().create(name).await.map_err(why_failed),
+        Err(_) => Err(failed("page-first-name-none")),
+    };
+    if let Err(why) = made {
+        context.said = Some(why);
+        return welcome(context, sent).await;
+    }
+    context.call(set_own_detail("name", sent.one("name"))).await?;
+    match sent.some("text") {
+        Some(code) => pairing::accept(&context, code, Aim::Company, &sent.all("market")).await,
+        None => Ok(go("/")),
+    }
+}
+
+async fn ask_to_restore(context: PageContext) -> Response {
+    if context.page.host().is_first_visit() { recovery::restore_screen(&context, Markup::default()) } else { go("/") }
+}
+
+async fn restore(context: PageContext, form: Multipart) -> Response {
+    let (sent, files) = FormData::with_files(form).await.unwrap_or_default();
+    let restoring = async {
+        let (backup, path) = recovery::sent_backup(&context, &sent, files).await?;
+        let opened = Opened::new(backup, path, sent.exact("words")).map_err(why_failed)?;
+        let at = opened.about.at;
+        context.phone().restore(opened).await.map(|()| at).map_err(why_failed)
+    };
+    match restoring.await {
+        Ok(at) => context.tell("/companies", recovery::restored(at)),
+        Err::<_, Markup>(why) => context.tell("/first/restore", why),
+    }
+}

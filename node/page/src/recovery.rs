@@ -1,0 +1,120 @@
+//! The parts of screens that show the 24 words, check them, and restore a backup with them.
+
+use std::{io::Cursor, iter::repeat_with};
+
+use allod_core::{
+    backup::ClosedBackup,
+    failure::Failure,
+    restore::{fetch_backup, read_backup},
+};
+use allod_messages::Messages;
+use allod_protocol::model::time::Timestamp;
+use axum::{body::Bytes, http::StatusCode, response::Response};
+use itertools::Itertools;
+use maud::{Markup, html};
+use rand_core::Rng;
+
+use crate::framework::{Field, FormData, PageContext, document::bare, late, parts::*};
+
+impl PageContext {
+    /// Renders the status message of the previous step.
+    pub fn said_first(&self) -> Markup {
+        html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
+    }
+}
+
+pub fn why_failed(failure: Failure) -> Markup {
+    late(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
+}
+
+/// Picks the numbers of three different words, from 1 and in order.
+pub fn three_of_24() -> [usize; 3] {
+    let mut rng = allod_platform::rng();
+    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1).unique().take(3);
+    numbers.sorted().collect_array().expect("three numbers were taken")
+}
+
+pub fn words_list(words: &str) -> Markup {
+    html! {
+        ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
+        (note("page-first-words-once", "page-first-words-care"))
+    }
+}
+
+/// Renders a field for each word that is asked for.
+pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
+    html! {
+        @for number in asked {
+            @let name = format!("w{number}");
+            div.field {
+                label for=(name) { (msg!("page-first-word", number)) }
+                input id=(name) name=(name) autofocus[context.said.is_some() && number == asked[0]]
+                    aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
+                    autocapitalize="none" spellcheck="false";
+            }
+        }
+    }
+}
+
+/// Whether the form of [`word_fields`] has the right words.
+pub fn are_right(words: &str, asked: [usize; 3], sent: &FormData) -> bool {
+    let words: Vec<&str> = words.split(' ').collect();
+    asked.iter().all(|number| sent.one(&format!("w{number}")).eq_ignore_ascii_case(words[number - 1]))
+}
+
+pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
+    html! {
+        div.field {
+            label for="words" { (say("page-restore-words")) }
+            textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+                autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
+            {
+                (typed)
+            }
+        }
+    }
+}
+
+/// Asks for a backup and the words, and for whatever `more` has.
+pub fn restore_screen(context: &PageContext, more: Markup) -> Response {
+    let content = html! {
+        (back("/first", "page-first-back"))
+        (context.said_first())
+        form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
+            div.part {
+                (heading("page-restore-title", "page-restore-lead"))
+                div.field { label for="file" { (say("page-restore-file")) } input #file type="file" name="file"; }
+                (Field::text("market", "page-restore-market", ""))
+                (words_field("", false))
+                (more)
+            }
+            (submit("page-restore-do"))
+        }
+    };
+    bare(StatusCode::OK, "page-restore-title", &content)
+}
+
+/// The backup that the form of [`restore_screen`] holds or names, with the name of its file or market.
+///
+/// # Errors
+/// The sentence that says why there is none.
+pub async fn sent_backup(
+    context: &PageContext,
+    sent: &FormData,
+    mut files: Vec<(String, Bytes)>,
+) -> Result<(ClosedBackup<Cursor<Bytes>>, String), Markup> {
+    let (path, bytes) = match (files.pop(), sent.some("market")) {
+        (Some(file), None) => file,
+        (None, Some(market)) => {
+            let fetched = fetch_backup(context.client.environment(), market, sent.exact("words")).await;
+            fetched.map(|(bytes, market)| (market, bytes.into())).map_err(why_failed)?
+        }
+        _ => return Err(failed("page-restore-one")),
+    };
+    Ok((read_backup(Cursor::new(bytes), &path).map_err(why_failed)?, path))
+}
+
+/// Says that a backup of this time was restored. Only the person can tell whether a market gave her the newest.
+pub fn restored(at: Timestamp) -> Markup {
+    html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().clock(at))) }
+}

@@ -1,0 +1,226 @@
+//! What the app asks of the shell, and the [`Environment`] that is made of it.
+//!
+//! A browser's objects can't leave their thread, but portable code needs futures that can. So each call runs in a local
+//! task, and its caller gets only the result.
+
+use std::{cell::OnceCell, net::IpAddr, time::Duration};
+
+use allod_core::{
+    http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
+    system::{BoxFuture, Environment},
+};
+use allod_page::framework::Browser;
+use allod_protocol::step::store::{Batch, StoreFault};
+use axum::http::{Request, Uri};
+use js_sys::{Array, Promise, Uint8Array};
+use tokio::sync::oneshot;
+use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+#[wasm_bindgen]
+extern "C" {
+    /// The object that `web/shell.js` passes in.
+    #[derive(Clone)]
+    pub type Shell;
+
+    /// Stores the values, and deletes each key whose value is null, all or nothing. It fails if another tab has taken
+    /// over, even with nothing to write.
+    #[wasm_bindgen(method)]
+    fn commit(this: &Shell, keys: Array, values: Array) -> Promise;
+
+    /// Gives `[status, body]`. A redirect is not followed, and has the status 0.
+    #[wasm_bindgen(method)]
+    fn http(this: &Shell, line: Array, headers: Array, body: Option<Uint8Array>, most: f64, signal: JsValue)
+    -> Promise;
+
+    #[wasm_bindgen(method)]
+    fn sleep(this: &Shell, milliseconds: f64, signal: JsValue) -> Promise;
+
+    /// Gives the text of the QR code in a picture, or null.
+    #[wasm_bindgen(method)]
+    fn scan(this: &Shell, picture: Uint8Array) -> Promise;
+
+    /// The members of [`Browser`], as JSON.
+    #[wasm_bindgen(method)]
+    fn describe(this: &Shell) -> String;
+
+    /// Has the open screen look for changes.
+    #[wasm_bindgen(method)]
+    fn news(this: &Shell);
+
+    /// Says that the engine has ended for good.
+    #[wasm_bindgen(method)]
+    fn stopped(this: &Shell);
+
+    type AbortController;
+
+    #[wasm_bindgen(constructor)]
+    fn new() -> AbortController;
+
+    #[wasm_bindgen(method, getter)]
+    fn signal(this: &AbortController) -> JsValue;
+
+    #[wasm_bindgen(method)]
+    fn abort(this: &AbortController);
+}
+
+thread_local! {
+    static SHELL: OnceCell<Shell> = const { OnceCell::new() };
+}
+
+pub fn attach(shell: Shell) {
+    SHELL.with(|cell| drop(cell.set(shell)));
+}
+
+fn shell() -> Shell {
+    SHELL.with(|cell| cell.get().cloned()).expect("`start` attaches the shell before anything else")
+}
+
+pub fn describe() -> Browser {
+    serde_json::from_str(&shell().describe()).unwrap_or_default()
+}
+
+pub fn news() {
+    shell().news();
+}
+
+pub fn stopped() {
+    shell().stopped();
+}
+
+/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed. Dropping the future aborts
+/// the signal that the call was given.
+fn call<T: Send + 'static>(
+    begin: impl FnOnce(&Shell, JsValue) -> Promise,
+    read: fn(JsValue) -> Option<T>,
+) -> BoxFuture<'static, Option<T>> {
+    let ((mut done, outcome), controller) = (oneshot::channel(), AbortController::new());
+    let promise = JsFuture::from(begin(&shell(), controller.signal()));
+    spawn_local(async move {
+        tokio::select! {
+            value = promise => drop(done.send(value.ok().and_then(read))),
+            () = done.closed() => controller.abort(),
+        }
+    });
+    Box::pin(async { outcome.await.ok().flatten() })
+}
+
+/// Ends when the batch is durable.
+pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
+    let keys = batch.writes().map(|(key, _)| Uint8Array::from(key)).collect();
+    let values = batch.writes().map(|(_, value)| value.map_or(JsValue::NULL, |it| Uint8Array::from(it).into()));
+    let committed = call(|shell, _| shell.commit(keys, values.collect()), |_| Some(()));
+    Box::pin(async { committed.await.ok_or_else(|| StoreFault::Io { detail: "IndexedDB".to_owned() }) })
+}
+
+/// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too long.
+pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
+    call(|shell, _| shell.scan(picture.into()), |text| text.as_string())
+}
+
+/// The browser in which the app runs.
+pub const BROWSER: &dyn Environment = &InBrowser;
+
+struct InBrowser;
+
+impl Environment for InBrowser {
+    fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
+        let slept = call(|shell, signal| shell.sleep(time.as_secs_f64() * 1_000.0, signal), |_| Some(()));
+        Box::pin(async { slept.await.unwrap_or_default() })
+    }
+
+    fn spawn(&self, task: BoxFuture<'static, ()>) {
+        spawn_local(task);
+    }
+
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
+        spawn_local(async { work() });
+    }
+
+    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site that lacks the header
+    /// `Access-Control-Allow-Origin` from one that is down.
+    fn fetch<'a>(
+        &self,
+        url: &'a str,
+        _: &'a [&str],
+        max_bytes: u64,
+        within: Duration,
+        reach: Reach,
+    ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
+        Box::pin(async move {
+            let request = Request::get(url).body(None).map_err(|_| WebError::NotAllowed)?;
+            let call = HttpCall { request, within, answer_max_bytes: max_bytes + 1, is_long_poll: false };
+            match Fetcher(reach).send(call).await? {
+                (200..300, body) if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
+                (200..300, body) => Ok(body),
+                (0, _) => Err(WebError::Unreachable),
+                (status, _) => Err(WebError::Status(status)),
+            }
+        })
+    }
+
+    /// A page can't choose a proxy, and must not go round one that the person asked for.
+    fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
+        match route {
+            Route::Direct(reach) => Some(Box::new(Fetcher(reach))),
+            Route::Default => Some(Box::new(Fetcher(Reach::Any))),
+            Route::Proxy(_) => None,
+        }
+    }
+
+    fn is_local_trial(&self) -> bool {
+        is_this_machine(&describe().host)
+    }
+}
+
+fn is_this_machine(host: &str) -> bool {
+    matches!(host, "localhost" | "127.0.0.1" | "[::1]") || host.ends_with(".localhost")
+}
+
+struct Fetcher(Reach);
+
+impl Fetcher {
+    /// A page can't see the address behind a name. But a name needs a valid certificate, which routers and printers lack.
+    fn may_call(&self, uri: &Uri) -> bool {
+        let host = uri.host().unwrap_or_default().trim_end_matches('.');
+        let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
+            Ok(address) => !is_public(address),
+            // A browser reads a last label that begins with a digit as part of an address, such as `127.1`.
+            Err(_) => host.rsplit_once('.').is_none_or(|(_, last)| {
+                last.starts_with(|first: char| first.is_ascii_digit()) || matches!(last, "local" | "localhost")
+            }),
+        };
+        match (uri.scheme_str(), self.0) {
+            (Some("https"), reach) => reach == Reach::Any || !is_private,
+            (Some("http"), Reach::Any) => is_this_machine(host),
+            _ => false,
+        }
+    }
+}
+
+impl Connection for Fetcher {
+    fn send(
+        &self,
+        HttpCall { request, within, answer_max_bytes, .. }: HttpCall,
+    ) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
+        if !self.may_call(request.uri()) {
+            return Box::pin(async { Err(WebError::NotAllowed) });
+        }
+        let pair = |one: &str, other: &str| Array::of2(&one.into(), &other.into());
+        let line = pair(request.method().as_str(), &request.uri().to_string());
+        let headers = request.headers().iter();
+        let headers = headers.map(|(name, value)| pair(name.as_str(), value.to_str().unwrap_or_default())).collect();
+        let body = request.body().as_deref().map(Uint8Array::from);
+        let answer = call(
+            |shell, signal| shell.http(line, headers, body, answer_max_bytes as f64, signal),
+            |answer| {
+                let answer: Array = answer.dyn_into().ok()?;
+                Some((answer.get(0).as_f64()? as u16, Uint8Array::new(&answer.get(1)).to_vec()))
+            },
+        );
+        Box::pin(async move { BROWSER.timeout(within, answer).await.flatten().ok_or(WebError::Unreachable) })
+    }
+
+    /// The browser owns the sockets, and a call ends when its future is dropped.
+    fn shut_down(&self) {}
+}

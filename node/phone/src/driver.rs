@@ -1,0 +1,274 @@
+//! Runs the engine: handles what waits, commits its writes to IndexedDB, and only then performs its effects.
+//!
+//! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the engine is dropped
+//! with its effects, since its memory may be ahead of what is stored. Markets are the only way out, so every dial of
+//! an address fails at once.
+
+use std::{
+    collections::{HashMap, VecDeque},
+    sync::Arc,
+    time::Duration,
+};
+
+use allod_core::{
+    commit::Uncommitted,
+    event_buffer::EventBuffer,
+    failure::{Failure, NodeRefusal},
+    limits::BATCH_EVENTS_MAX,
+    market::{
+        clients::Clients,
+        courier::{self, EVENTS_WAITING, LinkCommand},
+    },
+    memory_store::MemoryStore,
+    system::Instant,
+    vault::protect,
+};
+use allod_crypto::Vault;
+use allod_formats::time_text;
+use allod_platform::rng;
+use allod_protocol::{
+    engine::{Settings, Step, host::Host},
+    model::{refusal::Refusal, time::Now},
+    peer::platform::Platform,
+    step::{
+        command::{Answer, AnyCommand, AnyOutput, NodeKind, Ticket},
+        effect::{Effect, Errand},
+        event::Event,
+        store::{Batch, Store, StoreResult},
+    },
+};
+use tokio::sync::{mpsc, oneshot};
+use zeroize::Zeroizing;
+
+use crate::{
+    browser::{self, BROWSER},
+    home::Home,
+};
+
+/// The longest sleep. A phone's timers stop while its screen is off.
+const SLEEP_MAX: Duration = Duration::from_secs(30);
+
+pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
+
+pub enum Order {
+    Command(AnyCommand, Reply<Answer<AnyOutput>>),
+    /// Starts an engine, unless one runs.
+    Unlock(Box<Vault>, Reply<()>),
+    Lock(Reply<()>),
+    Protect(Option<Zeroizing<String>>, Reply<()>),
+    /// The app is in sight again, or back online.
+    Wake,
+}
+
+/// What outlives an engine.
+pub struct Driver {
+    pub home: Home,
+    pub store: MemoryStore,
+    pub event_buffer: Arc<EventBuffer>,
+    pub markets: Clients,
+    pub began: Instant,
+}
+
+/// An engine with its courier.
+struct Running<'d> {
+    driver: &'d mut Driver,
+    engine: Host,
+    courier: mpsc::UnboundedSender<courier::Order>,
+    tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
+    next_ticket: u64,
+    /// The events that wait for the next batch.
+    inbox: VecDeque<Event>,
+}
+
+pub fn now(began: Instant) -> Now {
+    Now { wall: time_text::now(), running: began.elapsed() }
+}
+
+impl Driver {
+    /// Serves orders until the store fails, and then tells the shell.
+    pub async fn run(mut self, mut orders: mpsc::Receiver<Order>) {
+        while let Some(order) = orders.recv().await {
+            match order {
+                Order::Unlock(vault, done) => {
+                    if self.serve(*vault, done, &mut orders).await.is_err() {
+                        break;
+                    }
+                }
+                Order::Command(_, told) => drop(told.send(Err(Refusal::Locked {}.into()))),
+                Order::Protect(_, done) => drop(done.send(Err(Refusal::Locked {}.into()))),
+                Order::Lock(done) => drop(done.send(Ok(()))),
+                Order::Wake => {}
+            }
+        }
+        self.markets.shut_down();
+        browser::stopped();
+    }
+
+    /// Runs one engine until it is locked.
+    async fn serve(&mut self, vault: Vault, done: Reply<()>, orders: &mut mpsc::Receiver<Order>) -> StoreResult<()> {
+        let settings = Settings::new(self.home.settings().name, NodeKind::Person);
+        let settings = Settings { platform: Platform::Phone, ..settings };
+        let (engine, first) = match Host::open(&self.store, vault, settings, now(self.began), &mut rng()) {
+            Ok(opened) => opened,
+            Err(fault) => {
+                let _ = done.send(Err(fault.into()));
+                return Ok(());
+            }
+        };
+        let ((courier, errands), (events_in, mut events)) = (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
+        BROWSER.spawn(Box::pin(courier::serve(BROWSER, self.markets.clone(), errands, events_in)));
+        let inbox = VecDeque::from([Event::Listening { addresses: Vec::new() }]);
+        let mut running = Running { driver: self, engine, courier, tickets: HashMap::new(), next_ticket: 0, inbox };
+        running.finish(alone(first)).await?;
+        let _ = done.send(Ok(()));
+        running.driver.event_buffer.changes.wake_own();
+        let locked = running.until_locked(orders, &mut events).await?;
+        running.tickets.drain().for_each(|(_, told)| drop(told.send(Err(Refusal::Locked {}.into()))));
+        drop(running);
+        self.event_buffer.clear();
+        self.event_buffer.changes.forget_records();
+        let _ = locked.send(Ok(()));
+        Ok(())
+    }
+}
+
+fn alone(step: Step) -> Uncommitted {
+    let mut steps = Uncommitted::default();
+    steps.add(step);
+    steps
+}
+
+impl Running<'_> {
+    /// Returns the channel on which the caller of the lock waits.
+    async fn until_locked(
+        &mut self,
+        orders: &mut mpsc::Receiver<Order>,
+        events: &mut mpsc::Receiver<Event>,
+    ) -> StoreResult<Reply<()>> {
+        loop {
+            while !self.inbox.is_empty() {
+                self.turn().await?;
+            }
+            let wake_in = self.engine.wake_in(now(self.driver.began)).unwrap_or(SLEEP_MAX).min(SLEEP_MAX);
+            // Due work advances by one step in each batch under any load, and the timer lets the browser draw.
+            self.inbox.extend(wake_in.is_zero().then_some(Event::Tick));
+            let order = tokio::select! {
+                Some(order) = orders.recv() => Some(order),
+                Some(event) = events.recv() => {
+                    self.inbox.push_back(event);
+                    None
+                }
+                () = BROWSER.sleep(wake_in) => None,
+            };
+            self.inbox.extend(std::iter::from_fn(|| events.try_recv().ok()).take(EVENTS_WAITING));
+            match order {
+                None => {}
+                Some(Order::Command(command, told)) => {
+                    self.tickets.retain(|_, told| !told.is_closed());
+                    self.next_ticket += 1;
+                    self.tickets.insert(Ticket(self.next_ticket), told);
+                    self.inbox.push_back(Event::Command { ticket: Ticket(self.next_ticket), command });
+                }
+                Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
+                Some(Order::Protect(passphrase, done)) => {
+                    protect(self.engine.person().vault_mut(), passphrase.as_ref(), &mut rng());
+                    self.driver.home.replace_vault(self.engine.person().vault_mut()).await?;
+                    let _ = done.send(Ok(()));
+                }
+                Some(Order::Wake) => {
+                    self.tell(courier::Order::NetworkChanged);
+                    self.inbox.push_back(Event::NetworkChanged);
+                }
+                Some(Order::Lock(done)) => {
+                    self.inbox.push_back(Event::Closing);
+                    while !self.inbox.is_empty() {
+                        self.turn().await?;
+                    }
+                    return Ok(done);
+                }
+            }
+        }
+    }
+
+    /// Runs one batch of the inbox.
+    async fn turn(&mut self) -> StoreResult<()> {
+        let mut steps = Uncommitted::default();
+        for _ in 0..BATCH_EVENTS_MAX {
+            let Some(event) = self.inbox.pop_front_if(|_| !steps.is_full()) else { break };
+            let step =
+                self.engine.handle(event, now(self.driver.began), &mut rng(), &steps.view(&self.driver.store))?;
+            steps.add(step);
+        }
+        self.finish(steps).await
+    }
+
+    async fn finish(&mut self, steps: Uncommitted) -> StoreResult<()> {
+        let Driver { store, event_buffer, .. } = &mut *self.driver;
+        let mut has_written = false;
+        let write = async |writes: &Batch| {
+            browser::commit(writes).await?;
+            has_written = true;
+            store.commit(writes)
+        };
+        let effects = steps.commit(&event_buffer.changes, write).await?;
+        // A tab that was frozen may wake before it learns that another has taken over. It must send nothing then.
+        if !has_written && effects.iter().any(|effect| !matches!(effect, Effect::Reply { .. })) {
+            browser::commit(&Batch::new()).await?;
+        }
+        for effect in effects {
+            self.perform(effect).await?;
+        }
+        Ok(())
+    }
+
+    async fn perform(&mut self, effect: Effect) -> StoreResult<()> {
+        let Driver { store, began, home, event_buffer, .. } = &*self.driver;
+        let mut bytes_of = |message| self.engine.person().message_bytes(message, now(*began), &mut rng(), store);
+        let order = |command| drop(self.courier.send(courier::Order::Command(command)));
+        match effect {
+            Effect::Reply { ticket, outcome } => {
+                // A caller that has given up loses only its answer.
+                if let Some(told) = self.tickets.remove(&ticket) {
+                    let _ = told.send(outcome.map_err(Failure::from));
+                }
+            }
+            Effect::Happened(event) => {
+                event_buffer.push([event]);
+                browser::news();
+            }
+            Effect::Send { outbound_id, link, channel, message } => {
+                if let Some(bytes) = bytes_of(message)? {
+                    order(LinkCommand::Request { outbound_id, link, channel, bytes });
+                }
+            }
+            Effect::Answer { exchange, message } => order(match bytes_of(message)? {
+                Some(bytes) => LinkCommand::Answer { exchange, bytes },
+                None => LinkCommand::Refuse { exchange },
+            }),
+            Effect::Refuse { exchange } => order(LinkCommand::Refuse { exchange }),
+            Effect::Close { link } => order(LinkCommand::Close { link }),
+            Effect::Protect { link } => order(LinkCommand::Protect { link }),
+            Effect::Dial { outbound_id, .. } => self.inbox.push_back(Event::DialFailed { outbound_id }),
+            Effect::Market(Errand::Dial { outbound_id, boxes, .. }) => {
+                self.tell(courier::Order::Errand(Errand::Dial { outbound_id, addresses: Vec::new(), boxes }));
+            }
+            Effect::Market(errand) => self.tell(courier::Order::Errand(errand)),
+            Effect::Publish { .. } | Effect::Subscribe { .. } => {}
+            Effect::ReplaceVault => {
+                home.replace_vault(self.engine.person().vault_mut()).await?;
+                self.inbox.push_front(Event::VaultReplaced);
+            }
+        }
+        Ok(())
+    }
+
+    fn tell(&self, order: courier::Order) {
+        // The courier ends only after this sender is dropped.
+        let _ = self.courier.send(order);
+    }
+}
+
+/// The failure for a caller whose order the driver dropped as it ended.
+pub fn ended() -> Failure {
+    NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+}

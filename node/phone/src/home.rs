@@ -1,0 +1,120 @@
+//! A phone's home: the engine's rows, the vault and the settings, all in one table of IndexedDB.
+//!
+//! One transaction makes or restores a whole home, so there is no half-made one.
+
+use std::sync::{Arc, Mutex};
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    limits::RESERVED_TABLE,
+    memory_store::MemoryStore,
+    system::{BoxFuture, locked},
+    vault,
+};
+use allod_crypto::{LockedVault, Vault};
+use allod_platform::rng;
+use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+use crate::browser;
+
+const SETTINGS: [u8; 2] = [RESERVED_TABLE, b's'];
+const VAULT: [u8; 2] = [RESERVED_TABLE, b'v'];
+/// The layout of these two rows. An app that finds a later one leaves the home alone.
+const FORMAT: u64 = 1;
+
+/// What is known before the vault is open. Like a computer's settings, it is not sealed.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Settings {
+    format: u64,
+    pub node: String,
+    pub name: String,
+    pub lang: String,
+    /// Whether the person has shown that she has the 24 words.
+    pub has_words: bool,
+}
+
+impl Settings {
+    pub fn new(node: String, name: String, lang: &str, has_words: bool) -> Self {
+        Self { format: FORMAT, node, name, lang: lang.to_owned(), has_words }
+    }
+
+    fn put(&self, batch: &mut Batch) {
+        batch.put(SETTINGS.to_vec(), serde_json::to_vec(self).expect("it is plain data"));
+    }
+}
+
+/// The stored settings and vault. Clones share them.
+#[derive(Clone)]
+pub struct Home {
+    settings: Arc<Mutex<Settings>>,
+    vault: Arc<Mutex<Zeroizing<Vec<u8>>>>,
+}
+
+impl Home {
+    /// Reads all that is stored. Returns `None` if that is nothing.
+    pub fn read(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
+        let (mut batch, mut settings, mut vault) = (Batch::new(), None, None);
+        for (key, value) in rows {
+            match key.first() {
+                _ if key == SETTINGS => settings = Some(value),
+                _ if key == VAULT => vault = Some(Zeroizing::new(value)),
+                Some(&RESERVED_TABLE) => {}
+                _ => batch.put(key, value),
+            }
+        }
+        if batch.is_empty() && settings.is_none() && vault.is_none() {
+            return Ok(None);
+        }
+        let settings: serde_json::Value = settings.and_then(|it| serde_json::from_slice(&it).ok()).unwrap_or_default();
+        if let Some(version) = settings["format"].as_u64().filter(|version| *version > FORMAT) {
+            return Err(NodeRefusal::HomeNewer { version }.into());
+        }
+        let (Ok(settings), Some(vault)) = (serde_json::from_slice(settings.to_string().as_bytes()), vault) else {
+            return Err(NodeRefusal::VaultDamaged {}.into());
+        };
+        let mut store = MemoryStore::new();
+        store.commit(&batch)?;
+        Ok(Some((Self::of(settings, vault), store)))
+    }
+
+    /// Stores a new home with these rows.
+    pub async fn create(
+        settings: Settings,
+        vault: Zeroizing<Vec<u8>>,
+        store: &MemoryStore,
+    ) -> Result<Self, StoreFault> {
+        let mut batch = Batch::new();
+        store.scan(&[], None, usize::MAX)?.into_iter().for_each(|(key, value)| batch.put(key, value));
+        settings.put(&mut batch);
+        batch.put(VAULT.to_vec(), vault.to_vec());
+        browser::commit(&batch).await.map(|()| Self::of(settings, vault))
+    }
+
+    fn of(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
+        Self { settings: Arc::new(Mutex::new(settings)), vault: Arc::new(Mutex::new(vault)) }
+    }
+
+    pub fn settings(&self) -> Settings {
+        locked(&self.settings).clone()
+    }
+
+    /// Changes the settings at once. The future ends when they are durable.
+    pub fn change(&self, change: impl FnOnce(&mut Settings)) -> BoxFuture<'static, Result<(), StoreFault>> {
+        let (mut settings, mut batch) = (locked(&self.settings), Batch::new());
+        change(&mut settings);
+        settings.put(&mut batch);
+        browser::commit(&batch)
+    }
+
+    pub fn vault(&self) -> Result<LockedVault, Failure> {
+        vault::read(&locked(&self.vault))
+    }
+
+    pub async fn replace_vault(&self, vault: &Vault) -> Result<(), StoreFault> {
+        let (bytes, mut batch) = (vault.to_bytes(&mut rng()), Batch::new());
+        batch.put(VAULT.to_vec(), bytes.to_vec());
+        browser::commit(&batch).await.map(|()| *locked(&self.vault) = bytes)
+    }
+}

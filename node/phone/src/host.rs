@@ -1,0 +1,202 @@
+//! Serves the page to the shell, and makes the home that its first visit asks for.
+//!
+//! Only the shell can send a request, so there is one session and it needs no cookie.
+
+use std::{
+    io::Cursor,
+    sync::{Mutex, OnceLock},
+};
+
+use allod_app::server::Api;
+use allod_client::Client;
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    kind::KindWord,
+    memory_store::MemoryStore,
+    own_name::node_id,
+    restore::Opened,
+    system::{BoxFuture, Instant, locked},
+    vault::{Key, protect},
+};
+use allod_crypto::{Protection, ProtectionKind, Vault};
+use allod_formats::time_text;
+use allod_messages::{Lang, Messages, msg};
+use allod_page::{
+    Phone,
+    framework::{Browser, Host, Page, PhoneHost, Visit, context::IDLE_MAX},
+};
+use allod_platform::{rng, sandbox::Stopped};
+use allod_protocol::{model::time::Timestamp, step::store::Row};
+use axum::{Router, body::Bytes, http::HeaderMap};
+use maud::Markup;
+use zeroize::Zeroizing;
+
+use crate::{
+    browser::{self, BROWSER},
+    driver,
+    home::{Home, Settings},
+    node,
+};
+
+static PAGE: OnceLock<Page> = OnceLock::new();
+static API: OnceLock<Api> = OnceLock::new();
+
+struct App {
+    session: Mutex<Session>,
+    /// Held while a home is made, so that a second tap makes no second one.
+    making: tokio::sync::Mutex<()>,
+}
+
+struct Session {
+    lang: Lang,
+    said: Option<Markup>,
+    /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
+    tapped: Timestamp,
+}
+
+/// Opens the stored home, if there is one, and returns the router of all screens.
+///
+/// # Errors
+/// The sentence that says why the home can't be opened.
+pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router, String> {
+    let stored = Home::read(rows);
+    let chosen = stored.iter().flatten().next().map(|(home, _)| home.settings().lang);
+    let lang = if chosen.as_deref().unwrap_or(lang).starts_with("fr") { Lang::French } else { Lang::English };
+    let explain = |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
+    let app =
+        App { session: Mutex::new(Session { lang, said: None, tapped: time_text::now() }), making: Default::default() };
+    let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
+    if let Some((home, store)) = stored.map_err(explain)? {
+        let vault = home.vault().map_err(explain)?;
+        let open = (vault.protection() == ProtectionKind::None).then(|| Key::None.open(&vault).map(Box::new));
+        start(home, store, open.transpose().map_err(explain)?).await.map_err(explain)?;
+    }
+    Ok(page.router())
+}
+
+async fn start(home: Home, store: MemoryStore, vault: Option<Box<Vault>>) -> Result<(), Failure> {
+    let (node, api) = node::start(home, store, PAGE.get().expect("`serve` makes the page first"));
+    API.get_or_init(|| api);
+    if let Some(vault) = vault { node.unlock(vault).await } else { Ok(()) }
+}
+
+impl App {
+    /// Stores a home and starts it, unless there is one already.
+    async fn make(&self, settings: Settings, mut vault: Box<Vault>, store: MemoryStore) -> Result<(), Failure> {
+        let _turn = self.making.lock().await;
+        if !self.is_first_visit() {
+            return Err(NodeRefusal::HomeExists { home: self.browser().host }.into());
+        }
+        vault.set_store_created();
+        let bytes = vault.to_bytes(&mut rng());
+        start(Home::create(settings, bytes, &store).await?, store, Some(vault)).await
+    }
+}
+
+impl Host for App {
+    fn lang(&self) -> Lang {
+        locked(&self.session).lang
+    }
+
+    fn speak(&self, lang: Lang) {
+        locked(&self.session).lang = lang;
+        // The shell reports a commit that fails.
+        drop(node::running().map(|node| node.home.change(|settings| lang.as_str().clone_into(&mut settings.lang))));
+    }
+
+    fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
+        let (mut session, now) = (locked(&self.session), time_text::now());
+        let is_asleep = now.since(session.tapped) > IDLE_MAX && self.is_protected();
+        let is_tap = !is_refresh && !is_asleep;
+        if is_tap {
+            session.tapped = now;
+        }
+        Some(Visit { token: String::new(), said: session.said.take_if(|_| is_tap), is_asleep })
+    }
+
+    fn is_known(&self, _: &HeaderMap) -> bool {
+        true
+    }
+
+    fn say_next(&self, _: &HeaderMap, said: Markup) {
+        locked(&self.session).said = Some(said);
+    }
+
+    fn wake(&self, _: &HeaderMap) {
+        locked(&self.session).tapped = time_text::now();
+    }
+
+    fn forget(&self) {
+        locked(&self.session).said = None;
+    }
+
+    fn is_first_visit(&self) -> bool {
+        node::running().is_none()
+    }
+
+    fn is_protected(&self) -> bool {
+        let vault = node::running().map(|node| node.home.vault());
+        vault.is_some_and(|vault| !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None))
+    }
+
+    fn is_guarded(&self) -> bool {
+        false
+    }
+
+    fn is_of_shard(&self) -> bool {
+        false
+    }
+
+    fn several_shards(&self) -> Option<(u8, Vec<u8>)> {
+        None
+    }
+
+    fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
+        let scanned = browser::scan(&picture);
+        Box::pin(async { Ok(scanned.await) })
+    }
+
+    fn phone(&self) -> Option<&dyn PhoneHost> {
+        Some(self)
+    }
+}
+
+impl PhoneHost for App {
+    fn browser(&self) -> Browser {
+        browser::describe()
+    }
+
+    fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
+        let settings = Settings::new(node_id(&mut rng()), name, self.lang().as_str(), false);
+        let (vault, _) = Vault::create(Protection::None, &mut rng());
+        Box::pin(self.make(settings, Box::new(vault), MemoryStore::new()))
+    }
+
+    fn restore(&self, mut backup: Opened<Cursor<Bytes>>) -> BoxFuture<'_, Result<(), Failure>> {
+        Box::pin(async move {
+            if backup.about.kind != KindWord::Person {
+                return Err(NodeRefusal::CompanyOnPhone {}.into());
+            }
+            let mut store = MemoryStore::new();
+            backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
+            protect(&mut backup.vault, None, &mut rng());
+            let settings = Settings::new(backup.about.node, backup.about.name, self.lang().as_str(), true);
+            self.make(settings, Box::new(backup.vault), store).await
+        })
+    }
+
+    fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>> {
+        Box::pin(async {
+            let is_unconfirmed = node::running().is_some_and(|node| !node.home.settings().has_words);
+            let Some(api) = API.get().filter(|_| is_unconfirmed) else { return Ok(None) };
+            api.step(|tx| Ok(Some(Zeroizing::new(tx.snapshot().1.phrase().words().join(" "))))).await
+        })
+    }
+
+    fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>> {
+        Box::pin(async {
+            let node = node::running().ok_or(NodeRefusal::Stopping {})?;
+            Ok(node.home.change(|settings| settings.has_words = true).await?)
+        })
+    }
+}

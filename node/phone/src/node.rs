@@ -1,0 +1,212 @@
+//! A phone's running node: the way to its driver, and the operations that a daemon provides on a computer.
+
+use std::sync::{Arc, OnceLock};
+
+use allod_api::{
+    ChangePassphrase, DoctorJson, DownloadBackup, GrantCounts, Lock, NodeReach, NodeRole, PeerCounts, ProtectionJson,
+    RunDoctor, Secret, ShowStatus, StatusJson, Unlock, VaultJson, VaultState,
+};
+use allod_app::{
+    devices, domain,
+    market_backup::{self, snapshot},
+    pairing::{retrying, routes::LastViews},
+    server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal, shown},
+};
+use allod_client::Direct;
+use allod_core::{
+    backup::About,
+    doctor::Check,
+    event_buffer::EventBuffer,
+    failure::{Failure, NodeRefusal},
+    kind::KindWord,
+    lease::Lease,
+    limits::ORDERS_MAX,
+    market::clients::Clients,
+    memory_store::MemoryStore,
+    passphrase,
+    system::{BoxFuture, Environment, Instant, System},
+    vault::Key,
+};
+use allod_crypto::Vault;
+use allod_page::framework::{Page, letters};
+use allod_protocol::{
+    model::{refusal::Code, time::Now},
+    operations::view,
+    peer::{markets::Markets, platform::Platform},
+    step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
+};
+use axum::{
+    http::{Extensions, Uri},
+    response::{IntoResponse, Response},
+};
+use futures::FutureExt;
+use tokio::sync::{mpsc, oneshot, watch};
+use tower::ServiceExt;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::{
+    browser::BROWSER,
+    driver::{self, Driver, Order},
+    home::Home,
+};
+
+/// An app has one node, from the moment at which it has a home.
+static NODE: OnceLock<Arc<Node>> = OnceLock::new();
+
+pub struct Node {
+    pub home: Home,
+    page: Page,
+    orders: mpsc::Sender<Order>,
+    began: Instant,
+    /// It never changes, since a phone's node ends with its document.
+    stopping: watch::Sender<bool>,
+}
+
+/// The node, unless there is no home yet.
+pub fn running() -> Option<&'static Node> {
+    NODE.get().map(|node| &**node)
+}
+
+fn node() -> &'static Node {
+    running().expect("the routes exist only once the node does")
+}
+
+pub fn wake() {
+    // A full queue means that the engine is awake.
+    if let Some(node) = running() {
+        let _ = node.orders.try_send(Order::Wake);
+    }
+}
+
+/// Starts the node of a home, still locked, and connects the page with it.
+pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
+    let (event_buffer, markets) = (Arc::new(EventBuffer::new(letters())), Clients::new(BROWSER, Lease::default()));
+    let ((orders, waiting), began, settings) = (mpsc::channel(ORDERS_MAX), Instant::now(), home.settings());
+    let driver =
+        Driver { home: home.clone(), store, event_buffer: event_buffer.clone(), markets: markets.clone(), began };
+    spawn_local(driver.run(waiting));
+    let node =
+        NODE.get_or_init(|| Arc::new(Node { home, page: page.clone(), orders, began, stopping: Default::default() }));
+    let api = Api::new(Host {
+        system: node.clone(),
+        platform: Platform::Phone,
+        kind: KindWord::Person,
+        about: About::new(settings.node, settings.name.clone(), KindWord::Person),
+        name: settings.name,
+        home: Default::default(),
+        shard: None,
+        event_buffer,
+        markets,
+        stopping: node.stopping.subscribe(),
+        hooks: allod_person::with_hooks(Hooks::default()),
+        extensions: Extensions::new(),
+    });
+    let own = routes!("node", [status, lock, unlock, change_passphrase, examine, backup]);
+    let Routes { router, entries } = Routes::from([allod_app::routes(), allod_person::routes(), own]);
+    let no_route = |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
+    let router = input::enforced(router, &entries).fallback(no_route).with_state(api.clone());
+    let answer = move |request| router.clone().oneshot(request).map(IntoResponse::into_response).boxed();
+    page.client().attach(Direct::new(BROWSER, api.stopping(), answer));
+    spawn_local(domain::check::keep_checking(api.clone()));
+    spawn_local(retrying::keep_trying(api.clone()));
+    spawn_local(devices::keep_up(api.clone()));
+    spawn_local(market_backup::keep_renewing(api.clone()));
+    (node, api)
+}
+
+impl Node {
+    pub async fn unlock(&self, vault: Box<Vault>) -> Reply<()> {
+        self.order(|done| Order::Unlock(vault, done)).await
+    }
+
+    async fn order<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
+        let (told, answer) = oneshot::channel();
+        self.orders.send(order(told)).await.map_err(|_| NodeRefusal::Stopping {})?;
+        answer.await.map_err(|_| driver::ended())?
+    }
+
+    fn open(&self, passphrase: Option<Secret>, phrase: Option<Secret>) -> Reply<Box<Vault>> {
+        let key = match (passphrase, phrase) {
+            (_, Some(phrase)) => Key::Phrase(phrase.wiped()),
+            (Some(passphrase), None) => Key::Passphrase(passphrase.wiped()),
+            (None, None) => Key::None,
+        };
+        key.open(&self.home.vault()?).map(Box::new)
+    }
+}
+
+impl System for Node {
+    fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+        Box::pin(self.order(|told| Order::Command(command, told)))
+    }
+
+    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+        self.run_erased(command)
+    }
+
+    fn now(&self) -> Now {
+        driver::now(self.began)
+    }
+
+    fn environment(&self) -> &'static dyn Environment {
+        BROWSER
+    }
+}
+
+async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
+    let sealed = StatusJson {
+        name: node().home.settings().name,
+        kind: NodeKind::Person.into(),
+        version: env!("CARGO_PKG_VERSION").into(),
+        uptime_s: api.system().now().running.as_secs(),
+        reach: NodeReach::None.into(),
+        vault: VaultState::Sealed.into(),
+        role: NodeRole::Writer.into(),
+        ..StatusJson::default()
+    };
+    let counts = match api.output(command::Status {}).await {
+        Err(failure) if failure.code == Code::Locked => return Ok(sealed),
+        counts => counts?,
+    };
+    Ok(StatusJson {
+        reach: if api.output(Markets::List).await?.is_empty() { NodeReach::None } else { NodeReach::Market }.into(),
+        peers: Some(PeerCounts { paired: counts.peers_paired, online: counts.peers_online }),
+        records: Some(counts.records),
+        fields: Some(counts.fields),
+        grants: Some(GrantCounts { given: counts.grants_given, held: counts.grants_held }),
+        due: Some(counts.due),
+        older_than: counts.older_than,
+        vault: VaultState::Open.into(),
+        ..sealed
+    })
+}
+
+async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
+    node().order(Order::Lock).await?;
+    api.kept::<LastViews>().clear();
+    allod_app::books::forget(&api).await;
+    node().page.forget().await;
+    Ok(VaultJson { vault: VaultState::Sealed.into() })
+}
+
+async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
+    node().unlock(node().open(request.passphrase, request.phrase)?).await?;
+    retrying::wake(&api);
+    Ok(VaultJson { vault: VaultState::Open.into() })
+}
+
+async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
+    let new = request.next.map(|next| passphrase::checked(next.wiped())).transpose()?;
+    drop(node().open(request.old, request.phrase)?);
+    let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
+    node().order(|done| Order::Protect(new, done)).await.map(|()| ProtectionJson { protection })
+}
+
+async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
+    let verified = api.output(view::Verify { peer: None }).await?;
+    Ok(allod_messages::doctor::report([Check::of_logs(verified.entries, verified.gaps.len() as u64)]))
+}
+
+async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
+    Ok(snapshot::in_memory(&api, usize::MAX).await?.ok_or_else(|| internal("backup"))?.into_response())
+}

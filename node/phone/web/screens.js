@@ -1,0 +1,123 @@
+// Shows the screens in this one document, as a browser shows pages.
+//
+// No link and no form may reach the app's host or the browser's history, since both can name companies and values. So
+// the address bar never changes, and the content policy forbids sending any form.
+
+const REDIRECTS_MAX = 10;
+
+// `request` answers a request with its status, headers and body. Gives the functions that the shell needs.
+export function screens(request) {
+  let [shown, pending, posts, look] = [new AbortController(), 0, 0, () => {}];
+
+  // Like `fetch`, but the app answers.
+  async function ask(url, options = {}) {
+    let sent = new Request(new URL(url, location.origin), options);
+    let [address, redirected] = [new URL(url, location.origin), false];
+    for (let turn = 0; turn < REDIRECTS_MAX; turn++) {
+      const [kind, body] = [sent.headers.get("content-type") ?? "", new Uint8Array(await sent.arrayBuffer())];
+      const [path, isRefresh] = [address.pathname + address.search, sent.headers.has("x-by-itself")];
+      const [status, pairs, bytes] = await request(sent.method, path, kind, isRefresh, body);
+      const headers = new Headers(pairs);
+      if (!headers.has("location")) {
+        const text = async () => new TextDecoder().decode(bytes);
+        return { status, ok: status < 300, redirected, url: address.href, headers, bytes, text };
+      }
+      [address, redirected] = [new URL(headers.get("location"), address), true];
+      sent = new Request(address, { headers: options.headers });
+    }
+    throw new Error("too many redirects");
+  }
+
+  function parse(text) {
+    const page = new DOMParser().parseFromString(text, "text/html");
+    page.title = "Allod";
+    page.querySelectorAll("script").forEach((script) => script.remove());
+    for (const link of page.querySelectorAll("a[href]")) {
+      const to = link.getAttribute("href");
+      if (/^[a-z]+:/i.test(to)) link.target = "_blank";
+      else Object.assign(link, { href: "#" }).dataset.to = to;
+    }
+    return page;
+  }
+
+  function save(answer) {
+    const href = URL.createObjectURL(new Blob([answer.bytes], { type: "application/octet-stream" }));
+    const download = /filename="([^"]*)"/.exec(answer.headers.get("content-disposition"))?.[1] ?? "allod";
+    Object.assign(document.createElement("a"), { href, download }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60000);
+  }
+
+  function reveal(hash) {
+    const target = document.getElementById(hash.slice(1));
+    target?.scrollIntoView();
+    return target;
+  }
+
+  // Loads a screen. `step` is the method of `history` that records it.
+  async function go(url, options = {}, step = "pushState") {
+    const [turn, isPost] = [++pending, options.method === "POST"];
+    posts += isPost;
+    document.body.ariaBusy = true;
+    const answer = await ask(url, options).finally(() => (posts -= isPost));
+    if (turn !== pending) return;
+    document.body.ariaBusy = null;
+    if (answer.headers.has("content-disposition")) return save(answer);
+    const page = parse(await answer.text());
+    const here = new URL(answer.url);
+    // The answer to a form can't be loaded again, so the history keeps the screen before it.
+    if (!isPost || answer.redirected) history[step]({ path: here.pathname + here.search + here.hash }, "");
+    shown.abort();
+    shown = new AbortController();
+    document.documentElement.lang = page.documentElement.lang;
+    document.body.className = page.body.className;
+    document.body.replaceChildren(...page.body.children);
+    scrollTo(0, 0);
+    (document.querySelector("[autofocus]") ?? document.querySelector("main")).focus({ preventScroll: true });
+    reveal(here.hash);
+    document.querySelector("[autofocus]")?.scrollIntoView({ block: "center" });
+    enhance({
+      here: here.href,
+      left: shown.signal,
+      fetch: ask,
+      parse,
+      isBusy: () => Boolean(document.body.ariaBusy),
+      replace: (url) => go(url, {}, "replaceState"),
+      listen: (looks) => (look = looks)
+    });
+    if (document.querySelector("[data-wait]")) look();
+    // A screen leaves by itself once the passphrase is needed again.
+    const idle = setTimeout(look, 1000 * (parseInt(answer.headers.get("refresh")) || 86400));
+    shown.signal.onabort = () => clearTimeout(idle);
+  }
+
+  document.addEventListener("click", (event) => {
+    const to = event.target.closest?.("a[data-to]")?.dataset.to;
+    if (to === undefined) return;
+    event.preventDefault();
+    if (to.startsWith("#")) reveal(to)?.focus();
+    else if (!posts) go(new URL(to, new URL(history.state?.path ?? "/", location.origin)));
+  });
+  document.addEventListener("submit", (event) => {
+    event.preventDefault();
+    if (posts) return;
+    const [form, button] = [event.target, event.submitter];
+    const fields = new FormData(form, button);
+    const here = new URL(history.state?.path ?? "/", location.origin);
+    const url = new URL(button?.getAttribute("formaction") ?? form.getAttribute("action") ?? here, here);
+    if (form.getAttribute("method") !== "post") {
+      url.search = new URLSearchParams(fields);
+      return go(url);
+    }
+    const hasFiles = form.getAttribute("enctype") === "multipart/form-data";
+    go(url, { method: "POST", body: hasFiles ? fields : new URLSearchParams(fields) });
+  });
+  addEventListener("popstate", ({ state }) => state?.path && go(state.path, {}, "replaceState"));
+
+  return {
+    open: (path) => go(path, {}, "replaceState"),
+    look: () => look(),
+    isSending: () => posts > 0,
+    // Nothing that was under way is shown afterwards.
+    close: () => (pending++, shown.abort(), (look = () => {}))
+  };
+}

@@ -1,0 +1,139 @@
+// Starts the app, and gives it what it needs of the browser: storage, timers, HTTP and the QR reader.
+import load, { request, start, wake } from "./app.js";
+import { screens } from "./screens.js";
+import { TakenOver, open } from "./storage.js";
+
+// How long the reader may take for a picture, with its download.
+const SCAN_WITHIN = 30000;
+// A failed commit reloads the app at most this often, so that a full phone does not reload for ever.
+const RELOAD_EVERY = 60000;
+
+const notes = document.querySelector("main.shell");
+const ended = new AbortController();
+let [page, isLasting, reader] = [null, false, null];
+
+// Ends the app, and shows the note with this id in place of the screen.
+function end(id, detail) {
+  if (ended.signal.aborted) return;
+  ended.abort();
+  page?.close();
+  for (const note of notes.querySelectorAll("p")) note.hidden = note.id !== id;
+  Object.assign(notes.querySelector("#detail"), { hidden: !detail, textContent: detail });
+  notes.querySelector("#again").hidden = id === "lacking" || id === "shared-address";
+  Object.assign(document.body, { className: "frame asking", ariaBusy: null }).replaceChildren(notes);
+}
+
+// An iPhone drops the database's connection while the app is out of sight, and a reload mends that. If the person has
+// just sent a form, she must be told instead that it may not have counted.
+function notSaved(error) {
+  const mayReload = !(error instanceof TakenOver) && !page?.isSending() && !ended.signal.aborted;
+  end(error instanceof TakenOver ? "elsewhere" : "not-saved");
+  if (mayReload && Date.now() - (sessionStorage.reloaded ?? 0) > RELOAD_EVERY) {
+    sessionStorage.reloaded = Date.now();
+    location.reload();
+  }
+}
+
+async function http([method, url], headers, body, most, signal) {
+  const stop = new AbortController();
+  for (const cause of [signal, ended.signal]) cause.addEventListener("abort", () => stop.abort(), { signal: stop.signal });
+  try {
+    ended.signal.throwIfAborted();
+    const options = { method, headers, body, credentials: "omit", redirect: "manual", signal: stop.signal };
+    const answer = await fetch(url, options);
+    const [chunks, parts] = [answer.body?.getReader(), []];
+    for (let size = 0; chunks && size < most; ) {
+      const { value } = await chunks.read();
+      if (!value) break;
+      parts.push(value.subarray(0, most - size));
+      size += value.length;
+    }
+    return [answer.status, await new Blob(parts).arrayBuffer()];
+  } finally {
+    stop.abort();
+  }
+}
+
+function sleep(milliseconds, signal) {
+  return new Promise((done, fail) => {
+    // A longer timer would fire at once.
+    const timer = setTimeout(() => ended.signal.aborted || done(), Math.min(Math.ceil(milliseconds), 2 ** 31 - 1));
+    signal.onabort = () => (clearTimeout(timer), fail());
+  });
+}
+
+function scan(picture) {
+  // A worker that is busy keeps its own caller, and the next picture gets a new one.
+  const worker = reader ?? new Worker(new URL("reader.js", import.meta.url), { type: "module" });
+  reader = null;
+  return new Promise((done) => {
+    const answer = ({ data = { hasFailed: true } } = {}) => {
+      clearTimeout(timer);
+      if (data.hasFailed || reader) worker.terminate();
+      else reader = worker;
+      done(data.text);
+    };
+    const timer = setTimeout(answer, SCAN_WITHIN);
+    Object.assign(worker, { onmessage: answer, onerror: answer }).postMessage(picture);
+  });
+}
+
+// The screen for the code in the address, which is then removed, so that the browser's history does not keep it.
+function linked() {
+  const code = location.hash.slice(1);
+  if (!code) return null;
+  history.replaceState(null, "", "/");
+  return `/scanned?${new URLSearchParams({ text: code.replace(/%3A/i, ":") })}`;
+}
+
+async function main() {
+  document.documentElement.lang = navigator.language.startsWith("fr") ? "fr" : "en";
+  notes.querySelector("#again").onclick = () => location.reload();
+  // Every page of an origin can read its storage, and a frame can be covered by another site's buttons.
+  if (top !== self || !["/", "/index.html"].includes(location.pathname)) return end("shared-address");
+  const needed = [self.WebAssembly, self.indexedDB, navigator.locks, navigator.serviceWorker, crypto.randomUUID];
+  if (!needed.every(Boolean) || !CSS.supports("selector(:has(a))")) return end("lacking");
+  try {
+    await load();
+  } catch (error) {
+    return end(error instanceof WebAssembly.CompileError ? "lacking" : "not-loaded");
+  }
+  // A camera opens each link in a new tab, so the newest tab wins. The lock tells the older one at once.
+  navigator.locks.request("allod", { steal: true }, () => new Promise(() => {})).catch(() => end("elsewhere"));
+  const home = await open().catch(() => end("no-storage"));
+  if (!home) return;
+  isLasting = await navigator.storage?.persisted?.().catch(() => false);
+  // Some browsers ask the person, so this waits for a tap.
+  const persist = () => navigator.storage?.persist?.().then((granted) => (isLasting = granted), () => {});
+  addEventListener("submit", persist, { once: true });
+  const shell = {
+    http,
+    sleep,
+    scan,
+    commit: async (keys, values) => {
+      ended.signal.throwIfAborted();
+      await home.commit(keys, values).catch((error) => (notSaved(error), Promise.reject(error)));
+    },
+    describe: () => {
+      const [host, is_iphone_tab] = [location.hostname, navigator.standalone === false];
+      return JSON.stringify({ host, is_lasting: Boolean(isLasting), is_iphone_tab });
+    },
+    news: () => setTimeout(() => page?.look()),
+    stopped: () => end("crashed")
+  };
+  const crashed = ({ error, reason }) => (error ?? reason) instanceof WebAssembly.RuntimeError && end("crashed");
+  for (const type of ["error", "unhandledrejection"]) addEventListener(type, crashed);
+  await start(shell, home.keys, home.values, navigator.language).catch((why) => end("unreadable", String(why)));
+  if (ended.signal.aborted) return;
+  page = screens(request);
+  const resume = () => document.hidden || (wake(), page.look());
+  const onLink = () => location.hash && page.open(linked());
+  document.addEventListener("visibilitychange", resume, { signal: ended.signal });
+  addEventListener("online", resume, { signal: ended.signal });
+  addEventListener("hashchange", onLink, { signal: ended.signal });
+  await page.open(linked() ?? history.state?.path ?? "/");
+  // Without it the app works all the same, as long as its host does.
+  navigator.serviceWorker.register("/sw.js").catch(() => {});
+}
+
+main();

@@ -1,0 +1,187 @@
+//! A person's other devices, such as a phone and a computer (`docs/PROTOCOL.md` §30).
+//!
+//! Two devices are ordinary peers, each with its own home and its own loans. They are linked once the person has marked
+//! the relationship on both, and each has said so. Each then shows the other its details and a list of its loans, and
+//! takes a loan back when the other asks. Nothing else follows from a link, and no entry can mark a relationship.
+//!
+//! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so does a restore on either
+//! side, since a thief may have made it.
+
+mod state;
+mod tasks;
+
+use serde::{Deserialize, Serialize};
+
+pub use self::{
+    state::{DETAILS, Detail, DeviceState, Loan},
+    tasks::{AskToTakeBack, DeviceView, List, Mark, Tend},
+};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, RelationshipId},
+        time::Timestamp,
+        words::words,
+    },
+    peer::{
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        log,
+        relationship::Relationship,
+        watch_event,
+    },
+    sharing::{grant_history, revocation::take_back},
+    step::{
+        command::PeerState,
+        job::Job,
+        store::StoreResult,
+        table::{Key, Table},
+        tx::{Misbehaviour, Note, StepResult, Tx},
+    },
+    wire::{extras::WithinLimits, header::Hash},
+};
+
+words! {
+    /// How far a link has come.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum LinkState {
+        /// The other side has not said that it is a device of the same person.
+        Waiting = "waiting",
+        Linked = "linked",
+        Blocked = "blocked",
+    }
+}
+
+/// What one device tells another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeviceEntry {
+    /// The writer's person has marked the reader as a device.
+    Marked,
+    /// The payload is a [`DeviceState`], which replaces the one before. It is left out once a newer one exists.
+    State,
+    /// The reader is asked to take back a loan that it has listed.
+    TakeBack { grant: GrantId },
+}
+
+/// The row of a relationship that our person has marked.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct DeviceRow {
+    has_told_mark: bool,
+    is_marked_there: bool,
+    /// The digest of the state that we last sent, and the sequence of its entry.
+    sent: Option<(Hash, u64)>,
+    /// What it last showed, and when that came.
+    theirs: Option<(DeviceState, Timestamp)>,
+    /// Its loans that we have asked it to take back, for as long as it lists them.
+    requested: Vec<GrantId>,
+    is_blocked_here: bool,
+}
+
+impl Coded for DeviceRow {}
+
+impl DeviceRow {
+    fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<Self>> {
+        tx.get(&Key::device(id))
+    }
+
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Self)>> {
+        let rows = tx.scan_all::<Self>(&Key::table(Table::Devices))?.into_iter();
+        rows.map(|(key, row)| Ok((Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?, row))).collect()
+    }
+
+    fn state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
+        let has_first_logs = log::own(tx, peer)?.log == peer.my_log && log::theirs(tx, peer)?.log == peer.their_log;
+        Ok(match peer.state {
+            PeerState::Pending => LinkState::Waiting,
+            PeerState::Paired if has_first_logs && self.is_marked_there => LinkState::Linked,
+            PeerState::Paired if has_first_logs => LinkState::Waiting,
+            _ => LinkState::Blocked,
+        })
+    }
+
+    /// Drops our last state, in case the peer has not fetched it yet.
+    fn withdraw(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
+        if let Some((_, sequence)) = self.sent.take() {
+            log::drop_payload(tx, peer.id.scope(peer.my_log), sequence);
+        }
+    }
+
+    /// Saves a row that has lost values, which then go from the store's old bytes too.
+    fn save_shredding(&self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+        tx.put(&Key::device(id), self);
+        Job::reseal(tx, Key::device(id).bucket())
+    }
+}
+
+/// Follows our own end of a relationship. A device's loans stay listed, since its owner may have lost it.
+pub(crate) fn blocked_here(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let Some(mut row) = DeviceRow::of(tx, peer.id)? else { return Ok(()) };
+    row.withdraw(tx, peer);
+    row.theirs.iter_mut().for_each(|(state, _)| state.details.clear());
+    row.is_blocked_here = true;
+    row.save_shredding(tx, peer.id)
+}
+
+/// Follows the peer's end of a relationship. This may be the lost device, so it keeps nothing of the other.
+pub(crate) fn blocked_there(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let Some(mut row) = DeviceRow::of(tx, peer.id)? else { return Ok(()) };
+    row.withdraw(tx, peer);
+    (row.theirs, row.requested) = (None, Vec::new());
+    row.save_shredding(tx, peer.id)
+}
+
+impl WithinLimits for DeviceEntry {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+impl EntryHandler for DeviceEntry {
+    type Row = ();
+    const LINES: Lines = &[("log-device-marked", &[]), ("log-device-state", &[]), ("log-device-take-back", &[])];
+    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+        let Some(row) = DeviceRow::of(tx, peer.id)? else { return Ok(None) };
+        let needed = if *self == Self::Marked { LinkState::Waiting } else { LinkState::Linked };
+        Ok((row.state(tx, peer)? == needed).then_some(()))
+    }
+
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+        let mut row = DeviceRow::of(tx, peer.id)?.unwrap_or_default();
+        match (said.body(), said.payload()) {
+            (Self::TakeBack { grant }, _) => return take_back_for_device(tx, *grant),
+            (Self::State, None) => return Ok(()),
+            (Self::State, Some(payload)) => {
+                let state = DeviceState::decode(payload).ok().filter(DeviceState::is_within_limits);
+                let state = state.ok_or(Misbehaviour::Malformed)?;
+                row.requested.retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
+                row.theirs = Some((state, tx.wall()));
+                row.save_shredding(tx, peer.id)?;
+            }
+            (Self::Marked, _) => tx.put(&Key::device(peer.id), &DeviceRow { is_marked_there: true, ..row }),
+        }
+        watch_event::of_peer(tx, peer, "device");
+        Ok(())
+    }
+
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+        Ok(LogLine::new(match self {
+            Self::Marked => "log-device-marked",
+            Self::State => "log-device-state",
+            Self::TakeBack { .. } => "log-device-take-back",
+        }))
+    }
+}
+
+/// Takes back a loan as if our person had asked here. One that has ended meanwhile is left as it is.
+fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
+    let Some((holder, mut grant)) = state::lent(tx)?.into_iter().find(|(_, grant)| grant.id == id) else {
+        return Ok(());
+    };
+    let places = grant.live_selectors();
+    take_back(tx, &holder, &mut grant, &places)?;
+    let places = places.into_iter().map(usize::from).collect();
+    grant_history::of_selectors(tx, &holder, "revoked", &grant, &places, tx.wall());
+    tx.note(Note::Ended(holder.id));
+    Ok(())
+}

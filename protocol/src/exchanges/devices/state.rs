@@ -1,0 +1,132 @@
+//! What a device shows to those that are linked with it: its details, and a list of its loans without their values.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::GrantId,
+        limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_LOANS_MAX_BYTES, SELECTORS_MAX},
+        path::{FieldPath, Selector},
+        purpose::Purpose,
+        time::Timestamp,
+    },
+    peer::{case::Case, petname::is_petname, relationship::Relationship},
+    record,
+    sharing::grant::Grant,
+    step::{command::NodeKind, store::StoreResult, tx::Tx},
+    wire::extras::WithinLimits,
+};
+
+/// The fields of `contact/me` that are shown. The list is fixed, so that nothing sensitive is copied to a phone.
+pub const DETAILS: [&str; 14] = [
+    "name",
+    "given_name",
+    "family_name",
+    "email",
+    "phone",
+    "street",
+    "address_extra",
+    "post_office_box",
+    "postcode",
+    "city",
+    "region",
+    "country",
+    "birthday",
+    "organisation",
+];
+
+/// The payload of [`super::DeviceEntry::State`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeviceState {
+    pub details: Vec<Detail>,
+    /// The newest first.
+    pub loans: Vec<Loan>,
+    /// How many older loans had no room.
+    pub unlisted: u32,
+}
+
+impl Coded for DeviceState {
+    const MAX_BYTES: usize = DEVICE_LOANS_MAX_BYTES + 2 * DETAILS.len() * DEVICE_DETAIL_MAX_BYTES;
+}
+
+/// One of [`DETAILS`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Detail {
+    pub field: String,
+    /// The value as it is typed.
+    pub value: String,
+    /// When it was last written, by the clock of its device.
+    pub at: Timestamp,
+}
+
+/// An active loan of that device.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Loan {
+    pub grant: GrantId,
+    /// The holder's name on that device.
+    pub peer: String,
+    pub selectors: Vec<Selector>,
+    pub purpose: Purpose,
+    pub until: Option<Timestamp>,
+}
+
+impl Coded for Loan {}
+
+impl DeviceState {
+    /// The state of this device.
+    pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<Self> {
+        let mut state = Self::default();
+        for field in DETAILS {
+            let Some(present) = record::present(tx, &Detail::path_of(field))? else { continue };
+            let detail = Detail { field: field.to_owned(), value: present.value.to_string(), at: present.at };
+            state.details.extend((detail.value.len() <= DEVICE_DETAIL_MAX_BYTES).then_some(detail));
+        }
+        let mut size_bytes = 0;
+        for (holder, grant) in lent(tx)? {
+            let (selectors, until) = (grant.selectors_at(&grant.live_selectors()), grant.not_after);
+            let loan = Loan { grant: grant.id, peer: holder.petname, selectors, purpose: grant.purpose, until };
+            size_bytes += loan.encoded_bytes();
+            if size_bytes <= DEVICE_LOANS_MAX_BYTES {
+                state.loans.push(loan);
+            } else {
+                state.unlisted += 1;
+            }
+        }
+        Ok(state)
+    }
+}
+
+impl WithinLimits for DeviceState {
+    fn is_within_limits(&self) -> bool {
+        // Each known field may come once, in the order of the list.
+        let mut known = DETAILS.iter();
+        let fits =
+            |detail: &Detail| known.any(|it| *it == detail.field) && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES;
+        self.details.iter().all(fits)
+            && self.loans.iter().all(|loan| is_petname(&loan.peer) && loan.selectors.len() <= SELECTORS_MAX)
+    }
+}
+
+impl Detail {
+    /// Its path, such as `contact/me/city`.
+    #[must_use]
+    pub fn path(&self) -> FieldPath {
+        Self::path_of(&self.field)
+    }
+
+    fn path_of(field: &str) -> FieldPath {
+        format!("contact/me/{field}").parse().expect("each of `DETAILS` is the name of a field")
+    }
+}
+
+/// Our active loans with their holders, newest first. Those to assistants belong to this computer alone.
+pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
+    let mut lent = Vec::new();
+    for grant in Grant::all_open(tx)?.into_iter().filter(|grant| grant.is_lending(tx.wall())) {
+        let holder = Relationship::load(tx, grant.relationship)?;
+        lent.extend((holder.their_profile.kind != NodeKind::Agent).then_some((holder, grant)));
+    }
+    lent.sort_unstable_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
+    Ok(lent)
+}

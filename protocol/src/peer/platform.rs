@@ -1,0 +1,49 @@
+//! Whether this node runs on a computer or on a phone (`docs/PROTOCOL.md` §30).
+//!
+//! A phone runs only while its app is open, and dials no address. So it lends under the longest lease, answers no live
+//! reads, and reaches everybody through markets. Peers are not told.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::{LEASE_DEFAULT, LEASE_MAX},
+    },
+    step::{store::StoreResult, table::Key, tx::Tx},
+};
+
+/// What a node runs on.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Platform {
+    #[default]
+    Computer,
+    Phone,
+}
+
+impl Coded for Platform {}
+
+impl Platform {
+    /// The platform of the running engine.
+    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Key::meta("platform"))?.unwrap_or_default())
+    }
+
+    /// Stores it at each start, since a backup of one platform may be restored on the other.
+    pub(crate) fn adopt(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if Self::of(tx)? != self {
+            tx.put(&Key::meta("platform"), &self);
+        }
+        Ok(())
+    }
+
+    /// The lease of a grant that names none.
+    pub(crate) fn default_lease(self) -> Duration {
+        match self {
+            Self::Computer => LEASE_DEFAULT,
+            Self::Phone => LEASE_MAX,
+        }
+    }
+}
