@@ -68,7 +68,7 @@ jobs:
       fail-fast: false
       matrix:
         # `older` is left out, since its story is no part of the repository.
-        part: [links, properties, browser, windows, arm, macos, wasm, lives, faults, planted, models]
+        part: [links, properties, browser, phone, windows, arm, macos, wasm, lives, faults, planted, models]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container: *debian
@@ -77,4 +77,6 @@ jobs:
       - *micromamba
       - *tools
       - run: .ci/run --tools
+      - if: matrix.part == 'phone'
+        run: apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb xauth brotli
       - run: cargo xtask long ${{ matrix.part }}

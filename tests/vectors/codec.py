@@ -314,6 +314,9 @@ GRANTED = Struct(grant=ID, ask=Maybe(ID), selectors=Many(SELECTOR), purpose=STRI
                  not_after=Maybe(U64), lease_ms=Maybe(U64), reads_per_hour=U32, agreement=HASH)
 SPEAKS = Struct(kinds=Many(Struct(kind=U16, version=U16, extras=Many(U16))))
 RESUMPTION = Struct(offer=Maybe(Struct(log=ID, chain=HASH)), sync=SYNC)
+DEVICE_STATE = Struct(details=Many(Struct(field=STRING, value=STRING, at=U64)),
+                      loans=Many(Struct(grant=ID, peer=STRING, selectors=Many(SELECTOR), purpose=STRING, until=Maybe(U64))),
+                      unlisted=U32)
 MIB = 1 << 20
 CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_384), "Sync": (SYNC, MIB),
         "Resumption": (RESUMPTION, MIB),
@@ -321,7 +324,7 @@ CAPS = {"PairRequest": (PAIR_REQUEST, 16_384), "PairAnswer": (PAIR_ANSWER, 16_38
         "Value": (VALUE, 262_144 + 64), "Profile": (PROFILE, MIB // 2), "Granted": (GRANTED, MIB // 2),
         "WireBody": (WIRE_BODY, MIB // 2), "KeysPayload": (KEYS_PAYLOAD, MIB // 2),
         "CellsPayload": (CELLS_PAYLOAD, MIB // 2), "ServedPayload": (SERVED_PAYLOAD, MIB // 2),
-        "CellContent": (CELL_CONTENT, MIB // 2)}
+        "CellContent": (CELL_CONTENT, MIB // 2), "DeviceState": (DEVICE_STATE, 105_472)}
 
 TERMS_TEXT = Struct(salt=ID, clauses=Many(Struct(machine=STRING, sentences=Many(Tuple(STRING, STRING)))))
 TERMS_STEP = Struct(verb=Enum(Proffer=None, Counter=None, Accept=None, Decline=None), at=U64, signature=OPEN,

@@ -1,5 +1,6 @@
 //! Real markets on loopback, in a world whose clock and sites the tests control.
 
+mod backups;
 mod boards;
 mod boxes;
 mod linked;

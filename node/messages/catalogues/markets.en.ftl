@@ -129,7 +129,7 @@ page-markets-accept-title = { $count ->
 page-markets-accept-lead = The other side chose this. If they can’t be reached directly, Allod will contact them there, now and in future. It won’t be used for anything else. Nothing has been contacted yet.
 page-markets-accept-do = Agree and connect
 page-markets-taken = A market says it’s holding this for { $peer }
-page-markets-taken-how = { $peer } hasn’t received it yet, but can collect it from there even while your computer is off.
+page-markets-taken-how = { $peer } hasn’t received it yet, but can collect it from there even while Allod is closed.
 
 ## Help.
 

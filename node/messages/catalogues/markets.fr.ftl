@@ -129,7 +129,7 @@ page-markets-accept-title = { $count ->
 page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y contacte, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
 page-markets-accept-do = Accepter et me relier
 page-markets-taken = Un marché dit le garder pour { $peer }
-page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si votre ordinateur est éteint.
+page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si Allod est fermé.
 
 ## Aide.
 

@@ -12,7 +12,7 @@ use maud::{Markup, html};
 
 use crate::framework::{
     FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company, company_path,
-    concerns::unconfirmed, covers, go, mention, mention_own, parts::*, texts, time,
+    concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*, texts, time,
 };
 
 pub fn routes() -> Routes {
@@ -108,6 +108,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         match heard {
             true => (true, "page-taken-heard", html! {}),
             false if asked.has("kept") => (false, "page-markets-taken", say_about("page-markets-taken-how", peer)),
+            false if context.is_phone() => (false, "page-taken-unheard", late(say("phone-taken-unsent"))),
             false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),
         },
         if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {

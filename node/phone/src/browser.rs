@@ -52,6 +52,9 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn stopped(this: &Shell);
 
+    #[wasm_bindgen(js_namespace = console)]
+    fn error(text: &str);
+
     type AbortController;
 
     #[wasm_bindgen(constructor)]
@@ -69,6 +72,8 @@ thread_local! {
 }
 
 pub fn attach(shell: Shell) {
+    // The message of a panic might quote a value.
+    std::panic::set_hook(Box::new(|panic| error(&format!("Allod panicked at {:?}", panic.location()))));
     SHELL.with(|cell| drop(cell.set(shell)));
 }
 

@@ -36,6 +36,9 @@ use allod_protocol::{
     step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
 };
 use axum::{
+    Router,
+    body::{Body, to_bytes},
+    extract::Request,
     http::{Extensions, Uri},
     response::{IntoResponse, Response},
 };
@@ -105,13 +108,21 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
     let Routes { router, entries } = Routes::from([allod_app::routes(), allod_person::routes(), own]);
     let no_route = |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
     let router = input::enforced(router, &entries).fallback(no_route).with_state(api.clone());
-    let answer = move |request| router.clone().oneshot(request).map(IntoResponse::into_response).boxed();
+    let answer = move |request| answer(router.clone(), request).boxed();
     page.client().attach(Direct::new(BROWSER, api.stopping(), answer));
     spawn_local(domain::check::keep_checking(api.clone()));
     spawn_local(retrying::keep_trying(api.clone()));
     spawn_local(devices::keep_up(api.clone()));
     spawn_local(market_backup::keep_renewing(api.clone()));
     (node, api)
+}
+
+/// Reads the whole body, as handlers expect of their server. The page has limited its size.
+async fn answer(router: Router, request: Request) -> Response {
+    let (mut head, body) = request.into_parts();
+    let Ok(body) = to_bytes(body, usize::MAX).await else { return ApiError::from(internal("body")).into_response() };
+    head.extensions.insert(input::Whole(Arc::new(Vec::from(body).into())));
+    router.oneshot(Request::from_parts(head, Body::empty())).await.into_response()
 }
 
 impl Node {

@@ -1,4 +1,4 @@
-//! A person's other devices, such as a phone and a computer (`docs/PROTOCOL.md` §30).
+//! A person's other devices, such as a phone and a computer (`docs/PROTOCOL.md` §29.2).
 //!
 //! Two devices are ordinary peers, each with its own home and its own loans. They are linked once the person has marked
 //! the relationship on both, and each has said so. Each then shows the other its details and a list of its loans, and

@@ -236,6 +236,7 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
             "Told",
             &offers::Told { tells: vec![(ComputedAnswer::AgeBand, Scalar::Integer(35))], says: "green".into() },
         ),
+        part("DeviceState", &device_state()),
     ];
 
     let mut refused = Vec::new();
@@ -370,4 +371,17 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         ("something after the end", 20, vec![1, 0, 0]),
         ("a body of version 0", 20, vec![0, 0]),
     ]
+}
+
+fn device_state() -> devices::DeviceState {
+    let at = Timestamp::from_millis(1_795_000_000_000);
+    let loan = devices::Loan {
+        grant: bytes16("grant").into(),
+        peer: "Corner Shop".into(),
+        selectors: vec!["contact/me/city".parse().unwrap()],
+        purpose: Purpose::parse("DeliveryOfGoods").unwrap(),
+        until: Some(at),
+    };
+    let details = vec![devices::Detail { field: "city".into(), value: "Paris".into(), at }];
+    devices::DeviceState { details, loans: vec![loan], unlisted: 2 }
 }

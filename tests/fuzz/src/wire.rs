@@ -3,6 +3,7 @@
 use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES, pairing::CounterCode};
 use allod_protocol::{
     dispatch::kinds::Body,
+    exchanges::devices::DeviceState,
     model::{
         codec::Coded,
         id::LogId,
@@ -22,6 +23,7 @@ use allod_protocol::{
     step::job::Job,
     wire::{
         body::{CellContent, CellsPayload, KeysPayload, ServedPayload, WireBody},
+        extras::WithinLimits,
         frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
@@ -120,6 +122,9 @@ pub fn body(bytes: &[u8]) {
     coded::<CellsPayload>(bytes);
     coded::<ServedPayload>(bytes);
     coded::<CellContent>(bytes);
+    if let Some(state) = coded::<DeviceState>(bytes).filter(DeviceState::is_within_limits) {
+        assert!(state.details.iter().all(|detail| detail.path().to_string().starts_with("contact/me/")));
+    }
     if let Some((kind, bytes)) = bytes.split_first()
         && let Ok((read, extras)) = Body::decode_with_extras(u16::from(*kind), bytes)
     {

@@ -2,6 +2,7 @@
 
 mod at_once;
 mod counter;
+mod devices;
 mod downloading;
 mod giving;
 mod moving;
@@ -16,6 +17,7 @@ mod trading;
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
+    exchanges::devices::Mark,
     model::{
         limits::ACCEPT_WITHIN,
         path::{FieldPath, Path, RecordPath, Selector},
@@ -126,6 +128,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("systems", 6, systems::act),
     ("downloading", 12, downloading::act),
     ("trading", 6, trading::act),
+    ("devices", 8, devices::act),
 ];
 
 /// The context in which actions run.
@@ -608,6 +611,10 @@ impl Actors<'_> {
 
     /// Tries to pair two nodes.
     pub fn pair(&mut self, one: NodeId, other: NodeId) {
+        self.pair_as(one, other, false);
+    }
+
+    fn pair_as(&mut self, one: NodeId, other: NodeId, are_devices: bool) {
         let reachable = |node: NodeId, world: &World| !world.nodes[node.0].addresses().is_empty();
         let (inviter, scanner) = if reachable(one, self.world) { (one, other) } else { (other, one) };
         self.say(|world| format!("{} pairs with {}", world.name(inviter), world.name(scanner)));
@@ -618,7 +625,10 @@ impl Actors<'_> {
         if view.stage != PairingStage::Comparing {
             return;
         }
-        for (node, id) in [(inviter, invited), (scanner, view.id)] {
+        for (node, id, peer) in [(inviter, invited, scanner), (scanner, view.id, inviter)] {
+            if let Some(known) = self.world.known(node, peer).filter(|_| are_devices) {
+                self.command(node, Mark(known.petname));
+            }
             self.command(node, command::Confirm { id, words: WordsAre::TheSame });
         }
     }

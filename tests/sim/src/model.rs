@@ -357,10 +357,18 @@ impl Model {
         }
     }
 
-    /// Learns of the grants that choices made by themselves, once the seller had signed.
+    /// Learns of the grants that choices made by themselves, and of those that a device had taken back.
     pub fn look_at_choices(&mut self, world: &World) {
         for (person, begun_us) in self.choosers.clone() {
-            let is_new = |row: &allod_protocol::sharing::grant::Grant| !self.grants.contains_key(&row.id);
+            let is_new = |row: &allod_protocol::sharing::grant::Grant| {
+                self.grants.get(&row.id).is_none_or(|facts| {
+                    facts
+                        .taken
+                        .iter()
+                        .zip(&row.selectors)
+                        .any(|(known, lent)| known.is_none() && lent.taken_back.is_some())
+                })
+            };
             if world.stored_grants(person, Direction::Given).iter().any(is_new) {
                 self.look_at_grants(world, person, Span { begun_us, done_us: world.now_us });
             }

@@ -18,6 +18,7 @@ mod scenarios {
     mod counter;
     mod crashing;
     mod customers;
+    mod devices;
     mod downloading;
     mod feed;
     mod finding;

@@ -15,6 +15,7 @@ use std::{
 use serde_json::{Value, json};
 
 use super::{Running, find_tool, has_tool, http::Http, pause};
+use crate::real::process::free_port;
 
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
@@ -64,6 +65,8 @@ pub struct Browser {
     host: String,
     session: String,
     _driver: Running,
+    /// The X server, which only WebKitGTK needs.
+    screen: Option<Running>,
 }
 
 /// The source of axe-core, as `npm install -g axe-core` leaves it.
@@ -89,6 +92,12 @@ impl Browser {
     /// Starts a browser. Returns `None`, with a message, if Chromium is missing.
     #[must_use]
     pub fn start(place: &Path, habits: Habits) -> Option<Self> {
+        Self::start_with(place, habits, None)
+    }
+
+    /// Like [`Self::start`], with a profile that outlives it.
+    #[must_use]
+    pub fn start_with(place: &Path, habits: Habits, profile: Option<&Path>) -> Option<Self> {
         if !has_tool("chromium") || !has_tool("chromedriver") {
             return None;
         }
@@ -119,20 +128,10 @@ impl Browser {
             options["binary"] = json!(shell);
             options["prefs"] = json!({});
         }
-        let (host, session) = (format!("127.0.0.1:{port}"), "/session".to_owned());
-        let mut browser = Self {
-            habits,
-            audits: false,
-            camera,
-            clicks: Cell::new(0),
-            findings: RefCell::default(),
-            host,
-            session,
-            _driver: driver,
-        };
+        let arguments = options["args"].as_array_mut().expect("a list");
+        arguments.extend(profile.map(|profile| json!(format!("--user-data-dir={}", profile.display()))));
         let wanted = json!({ "goog:chromeOptions": options, "timeouts": { "script": 120_000 } });
-        let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
-        browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
+        let browser = Self::driven_by(driver, &port, habits, camera, &wanted);
         browser.resize(800);
         browser.devtools("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": place }));
         let features = json!([
@@ -141,6 +140,54 @@ impl Browser {
         ]);
         browser.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
         Some(browser)
+    }
+
+    /// Starts WebKitGTK, which has the engine of an iPhone's browsers. It can't be resized, audited or photographed.
+    #[must_use]
+    pub fn webkit(place: &Path) -> Self {
+        let mut screen = Running::start(Command::new("Xvfb").args(["-displayfd", "1"]));
+        let (display, port) = (format!(":{}", screen.next_line().trim()), free_port().to_string());
+        let mut driver = Command::new("WebKitWebDriver");
+        driver.arg(format!("--port={port}")).env("DISPLAY", display).env("HOME", place).env("no_proxy", "*");
+        let driver = Running::start(driver.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1"));
+        super::until("WebKit's driver listens", 30, || Http::to(&format!("127.0.0.1:{port}")).is_ok());
+        let mut browser = Self::driven_by(driver, &port, Habits::of(0), PathBuf::new(), &json!({}));
+        browser.screen = Some(screen);
+        browser
+    }
+
+    fn driven_by(driver: Running, port: &str, habits: Habits, camera: PathBuf, wanted: &Value) -> Self {
+        let mut browser = Self {
+            habits,
+            audits: false,
+            camera,
+            clicks: Cell::new(0),
+            findings: RefCell::default(),
+            host: format!("127.0.0.1:{port}"),
+            session: "/session".to_owned(),
+            _driver: driver,
+            screen: None,
+        };
+        let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
+        browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
+        browser
+    }
+
+    /// Ends all processes of the browser with this profile at once, as a phone does when it needs their memory.
+    pub fn kill(self, profile: &Path) {
+        let processes = fs::read_dir("/proc").expect("this is Linux").flatten().filter(|process| {
+            let line = fs::read(process.path().join("cmdline")).unwrap_or_default();
+            String::from_utf8_lossy(&line).contains(&format!("--user-data-dir={}", profile.display()))
+        });
+        let _ = Command::new("kill").arg("-KILL").args(processes.map(|process| process.file_name())).output();
+    }
+
+    /// Opens a new tab. The function that it returns goes back to the earlier one.
+    pub fn new_tab(&self) -> impl Fn() {
+        let asked = Http::to(&self.host).and_then(|mut http| http.send("GET", &format!("{}/window", self.session), ""));
+        let earlier = asked.expect("the driver answers").json()["value"].take();
+        self.order("/window", json!({ "handle": self.order("/window/new", json!({}))["handle"] }));
+        move || drop(self.order("/window", json!({ "handle": earlier })))
     }
 
     /// Gives the window the size of a phone's screen while `work` runs.
@@ -174,7 +221,9 @@ impl Browser {
         self.try_order(path, body).expect("the browser does it")
     }
 
-    fn devtools(&self, command: &str, parameters: Value) -> Value {
+    /// Sends a command of Chromium's DevTools protocol.
+    #[track_caller]
+    pub fn devtools(&self, command: &str, parameters: Value) -> Value {
         self.order("/goog/cdp/execute", json!({ "cmd": command, "params": parameters }))
     }
 
@@ -277,9 +326,10 @@ impl Browser {
     #[track_caller]
     pub fn follow(&self, selector: &str) {
         self.find(selector);
-        self.run("document.left = true");
+        // The phone's app keeps its document, and replaces only what is in it.
+        self.run("(document.querySelector('main') ?? document).left = true");
         self.click(selector);
-        self.until("!document.left");
+        self.until("!(document.querySelector('main') ?? document).left");
     }
 
     /// Puts a text in the place of what a field holds.
@@ -290,7 +340,11 @@ impl Browser {
             self.tab_to(selector);
         }
         self.run(&format!("const field = document.querySelector({}); field.focus(); field.select()", json!(selector)));
-        self.devtools("Input.insertText", json!({ "text": text }));
+        if self.screen.is_some() {
+            self.order(&format!("{}/value", self.find(selector)), json!({ "text": text }));
+        } else {
+            self.devtools("Input.insertText", json!({ "text": text }));
+        }
     }
 
     /// Chooses a file in a file field.
@@ -326,11 +380,12 @@ impl Browser {
         if !pages.any(|page| fs::read_to_string(page.path()).is_ok_and(|text| text.contains(&picture))) {
             return;
         }
-        self.set_window(PICTURE_WIDTH, 600);
+        let width = if name.starts_with("phone-") { 390 } else { PICTURE_WIDTH };
+        self.set_window(width, 600);
         let height =
             self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight");
         let whole = height.as_u64().filter(|height| *height <= PICTURE_HEIGHT_MAX);
-        self.set_window(PICTURE_WIDTH, whole.unwrap_or(PICTURE_TOP_HEIGHT));
+        self.set_window(width, whole.unwrap_or(PICTURE_TOP_HEIGHT));
         self.capture(&guide.join(picture), json!({ "format": "webp", "quality": 50 }));
         if name == README_SCREEN && !self.habits.french {
             self.set_window(PICTURE_WIDTH, 820);
@@ -343,7 +398,7 @@ impl Browser {
     #[track_caller]
     pub fn look(&self, name: &str) {
         let mut found = self.run(
-            r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch').reduce((sum, one) => sum + (one.transferSize || 0), 0);
+            r"const bytes = performance.getEntries().filter(one => one.initiatorType != 'fetch' && !/\/app(_bg.wasm|.js)$/.test(one.name)).reduce((sum, one) => sum + (one.transferSize || 0), 0);
               return [
                 document.documentElement.scrollWidth > innerWidth && 'wider than the window',
                 document.querySelectorAll('h1').length != 1 && 'not one title',

@@ -48,8 +48,9 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
     shell::empty_folder(&out)?;
     for (library, module) in MODULES {
         let wasm = scratch.join(WASM).join(compiled).join(library).with_extension("wasm");
-        let line = format!("--target web --no-typescript --remove-producers-section --out-name {module} --out-dir");
-        shell::run(command(&bindgen, &line).arg(&modules).arg(wasm))?;
+        let mut bind =
+            command(&bindgen, "--target web --no-typescript --remove-name-section --remove-producers-section");
+        shell::run(bind.args(["--out-name", module, "--out-dir"]).arg(&modules).arg(wasm))?;
     }
     assemble(&modules, &out)?;
     Ok(out)
@@ -145,8 +146,9 @@ pub fn publish() -> Done {
 
 /// `test-phone`: the app's stories in Chromium.
 pub fn test() -> Done {
+    let app = build(Build::Quick)?;
     shell::run(&mut cargo("build"))?;
-    shell::run(&mut stories(&build(Build::Quick)?, "--skip phone::long::"))
+    shell::run(&mut stories(&app, "--skip phone::long::"))
 }
 
 /// The long form, on the files that are shipped: all stories, WebKitGTK, the size, and a second build from nothing.

@@ -10,6 +10,7 @@ use allod_protocol::{
             counter::BoxesADay,
             invitation::{Scanned, read_invitation},
         },
+        platform::Platform,
     },
     step::{
         command::{self, NodeKind, PairingStage, PeerState, Via, WordsAre},
@@ -99,7 +100,8 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
     let mut world = World::seeded(2);
     let (ana, bo) = (world.person_at_home("ana", &["one", "two"]), world.person_at_home("bo", &[]));
     let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
-    let [used_boxes, unused_boxes] = [&used, &unused].map(|text| read_invitation(text).unwrap().boxes());
+    let [used_boxes, unused_boxes] =
+        [&used, &unused].map(|text| read_invitation(text).unwrap().boxes(Platform::Computer));
     assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
     restart(&mut world, &[ana]);
     let view = world.accepted(bo, &used);
@@ -115,7 +117,10 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
     let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
     let (_, text) = world.invitation(shop);
-    assert_eq!(read_invitation(&text).unwrap().boxes(), read_invitation(&code.text).unwrap().boxes());
+    assert_eq!(
+        read_invitation(&text).unwrap().boxes(Platform::Computer),
+        read_invitation(&code.text).unwrap().boxes(Platform::Computer)
+    );
     restart(&mut world, &[shop]);
     assert_eq!(served(&world, shop), [Serves::Counter]);
     let view = world.accepted(ana, &code.text);
@@ -168,7 +173,7 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     assert_eq!((&code.markets[..], &served(&world, shop)[..]), (&[url("one")][..], &[Serves::Counter][..]));
     for text in [&code.text, &world.invitation(shop).1] {
         let scanned = read_invitation(text).unwrap();
-        assert!(scanned.named_boxes().len() == 1 && scanned.markets().is_empty());
+        assert!(scanned.named_boxes().len() == 1 && scanned.markets(Platform::Computer).is_empty());
     }
     world.pair(shop, ana);
     restart_later(&mut world, ana);

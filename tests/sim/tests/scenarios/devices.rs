@@ -1,0 +1,213 @@
+//! A phone lends through a market under a long lease, and a person's devices take back for each other.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    dispatch::kinds::Body,
+    exchanges::devices::{AskToTakeBack, Detail, DeviceEntry, DeviceState, DeviceView, LinkState, List, Mark, Tend},
+    model::{
+        codec::Coded,
+        id::GrantId,
+        refusal::{Code, Refusal},
+    },
+    peer::platform::Platform,
+    step::command::{self, Direction, Mode, NodeKind, PairingStage, Via, WordsAre},
+};
+use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
+
+const CITY: &str = "contact/me/city";
+const MINUTE: Duration = Duration::from_secs(60);
+const DAY: Duration = Duration::from_secs(86_400);
+
+fn phone(world: &mut World) -> NodeId {
+    let phone = world.person_at_home("phone", &[]);
+    world.stop(phone);
+    world.nodes[phone.0].platform = Platform::Phone;
+    world.start(phone);
+    phone
+}
+
+/// Pairs two nodes. Those in `marking` do it under Devices.
+fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId]) {
+    let (invited, text) = world.invitation(inviter);
+    let scanned = world.accepted(scanner, &text).id;
+    world.pairing(inviter, invited, PairingStage::Open);
+    for (node, id, other) in [(inviter, invited, scanner), (scanner, scanned, inviter)] {
+        if marking.contains(&node) {
+            world.done(node, Mark(world.name(other).to_owned()));
+        }
+        world.done(node, command::Confirm { id, words: WordsAre::TheSame });
+    }
+    tend(world, &[inviter, scanner]);
+}
+
+/// Does what a node does after each change, until each has heard the other.
+fn tend(world: &mut World, nodes: &[NodeId]) {
+    for node in nodes.repeat(2) {
+        world.run_for(MINUTE);
+        for ended in world.done(node, Tend) {
+            world.done(node, command::Forget { peer: ended.long() });
+        }
+    }
+    world.run_for(MINUTE);
+}
+
+fn device(world: &mut World, node: NodeId) -> DeviceView {
+    world.done(node, List).remove(0)
+}
+
+struct Homes {
+    world: World,
+    laptop: NodeId,
+    phone: NodeId,
+    shop: NodeId,
+    /// The laptop's loan of her city to the shop.
+    loan: GrantId,
+}
+
+fn homes(seed: u64, marking: fn([NodeId; 2]) -> Vec<NodeId>) -> Homes {
+    let mut world = World::seeded(seed);
+    let (laptop, phone, shop) = (world.person_at_home("laptop", &["one"]), phone(&mut world), world.vendor("shop"));
+    world.pair(shop, laptop);
+    world.set(laptop, CITY, "Lyon");
+    world.set(laptop, "identity/me/passport", "12AB34567");
+    world.grant(laptop, shop, [CITY]);
+    link(&mut world, laptop, phone, &marking([laptop, phone]));
+    let loan = world.stored_grants(laptop, Direction::Given)[0].id;
+    Homes { world, laptop, phone, shop, loan }
+}
+
+fn linked(seed: u64) -> Homes {
+    homes(seed, Vec::from)
+}
+
+#[test]
+fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_openings() {
+    let mut world = World::seeded(1);
+    let (shop, phone) = (world.node("shop", NodeKind::Vendor, Reach::Public), phone(&mut world));
+    world.add_market(shop, "one");
+    world.pair(shop, phone);
+    world.set(phone, CITY, "Lyon");
+    let ask = world.ask(shop, phone, &[CITY], &[]);
+    world.run_for(MINUTE);
+    world.answer_ask(phone, &ask, &[]);
+    world.run_for(MINUTE);
+    assert_eq!(world.peer(phone, shop).via, Some(Via::Market));
+    let live = world.grant_command(phone, shop, &[CITY], &Terms { mode: Mode::Reference, ..Terms::default() });
+    assert_eq!(world.outcome(phone, live).unwrap_err(), Refusal::ReferenceOnPhone {});
+
+    world.stop(phone);
+    world.run_for(89 * DAY);
+    assert_eq!(world.text(shop, phone, CITY), "Lyon");
+    world.run_for(2 * DAY);
+    world.refused(shop, phone, CITY);
+    world.start(phone);
+    world.run_for(MINUTE);
+    assert_eq!(world.text(shop, phone, CITY), "Lyon");
+}
+
+#[test]
+fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
+    let Homes { mut world, laptop, phone, shop, loan } = linked(2);
+    let seen = device(&mut world, phone);
+    assert_eq!((seen.state, seen.loans[0].0.peer.as_str()), (LinkState::Linked, "shop"));
+    assert_eq!(Vec::from_iter(seen.newer.iter().map(|(detail, _)| detail.value.as_str())), ["Lyon"]);
+    world.stop(laptop);
+    world.done(phone, AskToTakeBack(loan.long()));
+    world.run_for(10 * MINUTE);
+    assert!(device(&mut world, phone).loans[0].1);
+    world.stop(phone);
+    assert_eq!(world.text(shop, laptop, CITY), "Lyon");
+    world.start(laptop);
+    world.run_for(10 * MINUTE);
+    assert_eq!(world.refused(shop, laptop, CITY), Code::Revoked);
+    world.start(phone);
+    tend(&mut world, &[laptop, phone]);
+    assert!(device(&mut world, phone).loans.is_empty());
+}
+
+#[test]
+fn a_device_can_neither_borrow_nor_ask() {
+    let Homes { mut world, laptop, phone, .. } = linked(3);
+    let lend = world.grant_command(laptop, phone, &[CITY], &Terms::default());
+    assert!(matches!(world.outcome(laptop, lend), Err(Refusal::LendingToDevice { .. })));
+    Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &super::overstepping::asks_for(1, &[CITY]), None);
+    assert!(world.asks(laptop).is_empty());
+}
+
+#[test]
+fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothing() {
+    for marking in [|[laptop, _]: [NodeId; 2]| vec![laptop], |[_, phone]: [NodeId; 2]| vec![phone]] {
+        let Homes { mut world, laptop, phone, shop, loan } = homes(4, marking);
+        let mut seen = world.done(laptop, List).into_iter().chain(world.done(phone, List));
+        assert!(seen.all(|one| one.state == LinkState::Waiting && one.loans.is_empty() && one.newer.is_empty()));
+        Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &take_back(loan), None);
+        world.run_for(MINUTE);
+        assert_eq!(world.text(shop, laptop, CITY), "Lyon");
+    }
+}
+
+#[test]
+fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
+    let Homes { mut world, laptop, phone, shop, loan } = homes(5, |_| Vec::new());
+    let mut evil = Evil::takes_over(&mut world, phone, laptop);
+    for body in [Body::Device(DeviceEntry::Marked), take_back(loan)] {
+        evil.tells(&mut world, &body, None);
+    }
+    world.run_for(MINUTE);
+    assert_eq!(world.text(shop, laptop, CITY), "Lyon");
+    for name in ["phone", "shop"] {
+        assert_eq!(world.outcome(laptop, Mark(name.to_owned())), Err(Refusal::NotADevice {}));
+    }
+    assert!(world.done(laptop, List).is_empty());
+}
+
+fn take_back(grant: GrantId) -> Body {
+    Body::Device(DeviceEntry::TakeBack { grant })
+}
+
+#[test]
+fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
+    let Homes { mut world, laptop, phone, shop, loan } = linked(6);
+    world.stop(phone);
+    world.set(laptop, CITY, "Nantes");
+    tend(&mut world, &[laptop]);
+    world.forget(laptop, phone);
+    world.set(laptop, CITY, "Brest");
+    tend(&mut world, &[laptop]);
+    assert!(device(&mut world, laptop).is_blocked_here);
+
+    // The thief asks before the phone has heard that it is blocked.
+    world.stop(laptop);
+    world.set_market_down("one", true);
+    world.start(phone);
+    world.done(phone, AskToTakeBack(loan.long()));
+    world.set_market_down("one", false);
+    world.start(laptop);
+    world.run_for(DAY);
+    assert_eq!(world.text(shop, laptop, CITY), "Brest");
+    let seen = device(&mut world, phone);
+    assert!(seen.state == LinkState::Blocked && seen.loans.is_empty() && seen.newer.is_empty(), "{seen:?}");
+}
+
+#[test]
+fn a_restore_ends_the_link() {
+    let Homes { mut world, laptop, phone, shop, loan } = linked(7);
+    let backup = world.nodes[phone.0].disk.clone();
+    world.put_back(phone, backup);
+    assert!(world.outcome(phone, AskToTakeBack(loan.long())).is_err());
+    tend(&mut world, &[phone, laptop]);
+    assert!([laptop, phone].into_iter().all(|node| device(&mut world, node).state == LinkState::Blocked));
+    assert_eq!(world.text(shop, laptop, CITY), "Lyon");
+}
+
+#[test]
+fn a_device_can_offer_only_the_listed_details() {
+    for (field, is_offered) in [("email", true), ("iban", false), ("../x", false)] {
+        let Homes { mut world, laptop, phone, .. } = linked(8);
+        let detail = Detail { field: field.to_owned(), value: "x".to_owned(), at: world.wall(phone) };
+        let state = DeviceState { details: vec![detail], ..DeviceState::default() }.encode();
+        Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &Body::Device(DeviceEntry::State), Some(&state));
+        assert_eq!(device(&mut world, laptop).newer.len(), usize::from(is_offered), "{field}");
+    }
+}

@@ -1,0 +1,282 @@
+//! The phone's app in Chromium, 390 pixels wide, with real shops and markets.
+//!
+//! The app needs a compiler for WebAssembly, so `cargo xtask test-phone` builds it and runs these tests.
+
+mod hostile;
+mod long;
+mod losing;
+
+use std::{
+    env,
+    io::{Read, Write},
+    net::{Shutdown, TcpListener, TcpStream},
+    path::PathBuf,
+    sync::{Arc, Mutex},
+    thread,
+};
+
+use allod_tests::{
+    process::{
+        Engine, Node, Running, World,
+        browser::{Browser, Habits},
+        until,
+    },
+    real::{clock::Clock, process::free_port},
+};
+use allod_xtask::site::Site;
+use serde_json::json;
+
+const SHOP: &str = "Corner Shop";
+const ANA: &str = "Anastasia";
+const STREET: &str = "contact/me/street";
+const ADDRESS: [(&str, &str); 3] = [("street", "18 quai Perrache"), ("postcode", "69002"), ("city", "Villeurbanne")];
+const BUTTON: &str = "main .actions button";
+const NARROW: u8 = 0b00100;
+const FRENCH: u8 = 0b00010;
+
+/// A shop with a public address and a market, and the site of the app.
+struct Counter {
+    shop: Node,
+    code: String,
+    site: Site,
+    market_url: String,
+    /// All bytes that went to the market or came from it.
+    traffic: Arc<Mutex<Vec<u8>>>,
+    /// The clock of the shop and of the market.
+    clock: Clock,
+    _market: Running,
+    world: World,
+}
+
+fn app() -> PathBuf {
+    env::var_os("ALLOD_APP").expect("`cargo xtask test-phone` names the app's folder").into()
+}
+
+/// Passes connections on to a port, and records their bytes. Returns its own URL.
+fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    thread::spawn(move || {
+        for near in listener.incoming().flatten() {
+            let Ok(far) = TcpStream::connect(("127.0.0.1", port)) else { continue };
+            for (mut from, mut to) in [(near.try_clone().unwrap(), far.try_clone().unwrap()), (far, near)] {
+                let (traffic, mut buffer) = (traffic.clone(), [0; 16_384]);
+                let _ = to.set_nodelay(true);
+                thread::spawn(move || {
+                    while let Ok(count @ 1..) = from.read(&mut buffer) {
+                        traffic.lock().unwrap().extend(&buffer[..count]);
+                        let _ = to.write_all(&buffer[..count]);
+                    }
+                    let _ = to.shutdown(Shutdown::Both);
+                });
+            }
+        }
+    });
+    url
+}
+
+impl Counter {
+    fn new() -> Self {
+        let (world, port, traffic) = (World::new(Engine::Sled), free_port(), Arc::<Mutex<Vec<u8>>>::default());
+        let (market_url, mut shop) = (tap(port, traffic.clone()), world.home(SHOP, "vendor"));
+        let (clock, environment) = Clock::beside(&shop.home).expect("libfaketime is installed");
+        let serve = ["market", "serve", "--json", "--url", &market_url, "--listen", &format!("127.0.0.1:{port}")];
+        let mut market = Running::start(world.nowhere("market").command(&serve).envs(environment.clone()));
+        market.next_json();
+        shop.environment = environment;
+        shop.run_with = vec!["--announce".to_owned(), "/dns4/shop.example.org/tcp/4001".to_owned()];
+        shop.start();
+        shop.does(&format!("market add {market_url} --yes"));
+        let (code, site) = (code_of(&shop, ""), Site::serve(&app()).unwrap());
+        Self { shop, code, site, market_url, traffic, clock, _market: market, world }
+    }
+
+    fn profile(&self) -> PathBuf {
+        self.world.place().join("phone")
+    }
+
+    /// Starts the browser of her phone, which keeps its storage.
+    fn phone(&self, habits: u8) -> Browser {
+        let browser = Browser::start_with(self.world.place(), Habits::of(NARROW | habits), Some(&self.profile()));
+        let browser = browser.expect("Chromium is installed");
+        if browser.habits.french {
+            browser.devtools("Emulation.setUserAgentOverride", json!({ "userAgent": "", "acceptLanguage": "fr-FR" }));
+        }
+        browser
+    }
+
+    fn link(&self) -> String {
+        format!("{}/#{}", self.site.url, self.code)
+    }
+
+    /// Opens the app, and waits for Today.
+    fn open(&self, phone: &Browser) {
+        phone.go("about:blank");
+        phone.go(&self.site.url);
+        phone.find("nav");
+    }
+
+    /// Goes from the link to the shop's request, and fills it in.
+    fn connect(&self, phone: &Browser, look: impl Fn(&str)) {
+        phone.go(&self.link());
+        phone.fill("#name", ANA);
+        look("phone-first");
+        phone.follow(BUTTON);
+        phone.find("[value=yes]");
+        look("phone-connect");
+        phone.follow("[value=yes]");
+        ADDRESS.iter().for_each(|(field, value)| phone.fill(&format!("[name$='/{field}']"), value));
+        look("phone-ask");
+    }
+
+    fn lend(&self, phone: &Browser) {
+        self.connect(phone, |_| ());
+        phone.follow("button.counts");
+        self.shop.awaits(STREET, ANA, ADDRESS[0].1);
+    }
+}
+
+fn code_of(shop: &Node, more: &str) -> String {
+    let asked = String::from_iter(ADDRESS.map(|(field, _)| format!(" --ask contact/me/{field}")));
+    let code = shop.does(&format!("code add{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"));
+    code["code"].as_str().unwrap().to_owned()
+}
+
+/// Follows the link whose path begins like this.
+#[track_caller]
+fn visit(phone: &Browser, path: &str) {
+    phone.follow(&format!("a[data-to^='{path}']"));
+}
+
+/// Opens a screen as the browser's history would.
+#[track_caller]
+fn jump(phone: &Browser, path: &str) {
+    phone.run("document.querySelector('main').left = true");
+    phone.run(&format!("dispatchEvent(new PopStateEvent('popstate', {{ state: {{ path: {} }} }}))", json!(path)));
+    phone.until("!document.querySelector('main').left");
+}
+
+/// Types a new city under My data. Returns the selector of the button that saves it.
+fn type_city(phone: &Browser, city: &str) -> String {
+    let drawer = "details:has([value='contact/me/city'])";
+    jump(phone, "/data/contact/me");
+    phone.click(&format!("{drawer} summary"));
+    phone.fill(&format!("{drawer} [name=value]"), city);
+    format!("{drawer} .actions button")
+}
+
+/// Takes back all that the shop has.
+#[track_caller]
+fn take_back(phone: &Browser) {
+    jump(phone, "/companies");
+    visit(phone, "/companies/Corner");
+    phone.follow("main a[data-to*='take']");
+    phone.look("phone-take-back");
+    phone.follow(BUTTON);
+    phone.find(".way");
+}
+
+/// Looks at one screen of each kind that links lead to, and fails on a link that leads nowhere.
+fn look_at_all_screens(phone: &Browser) {
+    let (mut paths, mut next) = (vec!["/".to_owned()], 0);
+    while let Some(path) = paths.get(next).cloned() {
+        next += 1;
+        jump(phone, &path);
+        let title = phone.texts("h1").remove(0);
+        assert!(title != "Page not found" && title != "Page introuvable", "{path}");
+        phone.look(&format!("phone{}", path.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")));
+        let found = phone.run("return [...document.querySelectorAll('a[data-to]')].map(link => link.dataset.to)");
+        for found in found.as_array().unwrap().iter().filter_map(|link| link.as_str()?.split('#').next()) {
+            let screen = |path: &str| path.split('?').next().unwrap_or_default().to_owned();
+            if found.starts_with('/') && paths.iter().all(|known| screen(known) != screen(found)) {
+                paths.push(found.to_owned());
+            }
+        }
+    }
+    assert!(paths.len() > 15, "{paths:?}");
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
+    for language in [0, FRENCH] {
+        let mut counter = Counter::new();
+        let mut phone = counter.phone(language);
+        phone.audits = true;
+        counter.connect(&phone, |name| phone.look(name));
+        phone.follow("button.counts");
+        assert_eq!(phone.clicks.get(), 3);
+        counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+        counter.shop.awaits_refusal("contact/me/phone", ANA, "no_grant");
+        jump(&phone, "/");
+        phone.awaits(".happened", if language == FRENCH { "a utilisé" } else { "Shop used" });
+        phone.find("#open-by");
+
+        phone.follow(&type_city(&phone, "Valparaiso"));
+        counter.shop.awaits("contact/me/city", ANA, "Valparaiso");
+        jump(&phone, "/requests/new");
+        visit(&phone, "/requests/new?");
+        phone.click("[value=access]");
+        phone.follow(BUTTON);
+        until("the rights request arrives", 60, || !counter.shop.items("rights").is_empty());
+        look_at_all_screens(&phone);
+
+        counter.shop.stop();
+        take_back(&phone);
+        phone.look("phone-taken-back");
+        phone.awaits(".way", if language == FRENCH { "marché" } else { "market" });
+        phone.kill(&counter.profile());
+        counter.shop.start();
+        counter.shop.awaits_refusal(STREET, ANA, "revoked");
+
+        let traffic = String::from_utf8_lossy(&counter.traffic.lock().unwrap()).into_owned();
+        let asked = counter.site.asked().concat();
+        for private in [ANA, "Perrache", "Villeurbanne", "Valparaiso", "contact/me", "ALLOD:"] {
+            assert!(!traffic.contains(private) && !asked.contains(private), "{private}");
+        }
+        assert!(traffic.contains("POST /v1/boxes") && !asked.contains("Corner") && !asked.contains("POST"));
+    }
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
+    let mut counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.lend(&phone);
+    phone.go("about:blank");
+    counter.clock.set("+89d");
+    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+    counter.clock.set("+91d");
+    counter.shop.crash();
+    assert!(counter.shop.reads(STREET, ANA).is_err());
+    let later = "{ const [Real, shift] = [Date, 91 * 864e5];
+        Date = class extends Real {
+          constructor(...given) { super(...(given.length ? given : [Real.now() + shift])) }
+          static now() { return Real.now() + shift }
+        } }";
+    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": later }));
+    counter.open(&phone);
+    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
+    let counter = Counter::new();
+    let (phone, picture) = (counter.phone(0), counter.world.place().join("code.png"));
+    code_of(&counter.shop, &format!("--app https://elsewhere.example --png {}", picture.display()));
+    phone.go(&format!("file://{}", picture.display()));
+    phone.photograph(&phone.camera);
+    phone.go(&counter.site.url);
+    phone.fill("#name", ANA);
+    phone.follow(BUTTON);
+    visit(&phone, "/connect");
+    phone.choose(&picture);
+    phone.awaits(".terms", &counter.market_url);
+    visit(&phone, "/connect");
+    phone.follow("[data-camera] button");
+    phone.follow(BUTTON);
+    phone.awaits("h1", SHOP);
+    assert_eq!(phone.run("return location.href"), format!("{}/", counter.site.url));
+}

@@ -1,0 +1,86 @@
+//! Hostile links and hosts, and browsers that lack something.
+
+use super::*;
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
+    let counter = Counter::new();
+    let (phone, thief) = (counter.phone(0), counter.world.person("thief"));
+    let open = |code: &str| {
+        phone.go("about:blank");
+        phone.go(&format!("{}/#{code}", counter.site.url));
+    };
+    open("<img src=x onerror=alert(1)>");
+    phone.find(".note.bad");
+    phone.look("phone-not-a-code");
+    open(counter.world.vendor("direct").does("code add")["code"].as_str().unwrap());
+    phone.awaits(".note.bad", "names no market");
+    phone.fill("#name", ANA);
+    phone.follow(BUTTON);
+
+    thief.does(&format!("market add {} --yes", counter.market_url));
+    let mut inviting = thief.begins("devices add --yes --json");
+    open(inviting.next_json()["invitation"].as_str().unwrap());
+    phone.awaits(".terms", &counter.market_url);
+    assert!(!String::from_utf8_lossy(&counter.traffic.lock().unwrap()).contains(&counter.site.url));
+    phone.follow(BUTTON);
+    phone.follow("[value=yes]");
+    phone.awaits("#said", "thief");
+    let seen = crate::devices::device(&thief, "it is listed", |_| true);
+    assert!(seen["state"] == "waiting" && seen["newer"] == json!([]), "{seen}");
+    jump(&phone, "/devices");
+    assert!(!phone.texts("main")[0].contains("thief"));
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_that_lacks_something() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    phone.go(&counter.link().replace("localhost", "127.0.0.1"));
+    phone.awaits(".note.bad", "shares its domain");
+    phone.look("phone-shared-domain");
+    let parent = Site::serve(app().parent().unwrap()).unwrap();
+    phone.go(&format!("{}/{}/index.html", parent.url, app().file_name().unwrap().display()));
+    phone.find("#shared-address:not([hidden])");
+
+    for (damage, note) in [
+        ("delete Navigator.prototype.locks", "#lacking:not([hidden])"),
+        ("indexedDB.open = () => { throw new Error() }", "#no-storage:not([hidden])"),
+    ] {
+        let script = phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": damage }));
+        phone.go("about:blank");
+        phone.go(&counter.link());
+        phone.find(note);
+        phone.devtools("Page.removeScriptToEvaluateOnNewDocument", script);
+    }
+    phone.go("about:blank");
+    counter.connect(&phone, |_| ());
+    phone.awaits("main", "Your browser may clear");
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn a_loan_that_cannot_be_stored_never_leaves() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.connect(&phone, |_| ());
+    // The typed address is stored, and the commit after it fails.
+    phone.run(
+        "const begin = IDBDatabase.prototype.transaction; let left = 1;
+         IDBDatabase.prototype.transaction = function (store, mode, options) {
+           const transaction = begin.call(this, store, mode, options);
+           if (mode == 'readwrite' && left-- <= 0) queueMicrotask(() => transaction.abort());
+           return transaction;
+         };
+         document.querySelector('button.counts').click()",
+    );
+    phone.find("#not-saved:not([hidden])");
+    phone.follow("#again");
+    phone.find("button.counts");
+    counter.shop.awaits_refusal(STREET, ANA, "no_grant");
+    ADDRESS.iter().for_each(|(_, value)| phone.awaits(".asked mark", value));
+    phone.follow("button.counts");
+    counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+}

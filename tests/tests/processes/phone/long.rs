@@ -1,0 +1,64 @@
+//! What `cargo xtask long phone` adds, on the files that are shipped.
+
+use std::{fs, process::Command, time::Instant};
+
+use super::*;
+
+const DOWNLOAD_MAX_BYTES: u64 = 2_500_000;
+
+#[test]
+#[ignore = "the long form: cargo xtask long phone"]
+fn thirty_kills_during_lending_leave_both_logs_whole() {
+    losing::kill_while_lending(30);
+}
+
+#[test]
+#[ignore = "the long form: cargo xtask long phone"]
+fn a_customer_lends_and_takes_back_in_webkit() {
+    let counter = Counter::new();
+    let phone = Browser::webkit(counter.world.place());
+    counter.lend(&phone);
+    counter.open(&phone);
+    take_back(&phone);
+    counter.shop.awaits_refusal(STREET, ANA, "revoked");
+}
+
+/// It prints the times, and asserts only the size.
+#[test]
+#[ignore = "the long form: cargo xtask long phone"]
+fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
+    let mut counter = Counter::new();
+    let packed = counter.world.place().join("packed");
+    assert!(Command::new("cp").arg("-r").arg(app()).arg(&packed).status().unwrap().success());
+    let sums = fs::read_to_string(packed.join("SHA256SUMS")).unwrap();
+    let files = Vec::from_iter(sums.lines().filter_map(|line| Some(line.split_once("  ")?.1)));
+    assert!(Command::new("brotli").args(&files).current_dir(&packed).status().unwrap().success());
+    let size = |name: &&str| fs::metadata(packed.join(format!("{name}.br"))).unwrap().len();
+    let (all, reader) =
+        (files.iter().map(size).sum::<u64>(), files.iter().filter(|name| name.contains("/qr")).map(size));
+    println!("With Brotli the app has {all} bytes, of which the QR reader has {}.", reader.sum::<u64>());
+
+    counter.site.switch_to(Some(&packed));
+    let (phone, bytes_a_second) = (counter.phone(0), 9_000_000 / 8);
+    let slow = json!({
+        "offline": false, "latency": 150, "downloadThroughput": bytes_a_second, "uploadThroughput": bytes_a_second,
+    });
+    phone.devtools("Network.enable", json!({}));
+    phone.devtools("Network.emulateNetworkConditions", slow);
+    phone.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
+    let began = Instant::now();
+    counter.lend(&phone);
+    println!("From the link to a lent address, on the first visit: {:.1?}.", began.elapsed());
+
+    phone.until("navigator.serviceWorker.controller");
+    let other = counter.world.vendor("Grocer");
+    other.does(&format!("market add {} --yes", counter.market_url));
+    counter.code = code_of(&other, "");
+    phone.go("about:blank");
+    let began = Instant::now();
+    phone.go(&counter.link());
+    [BUTTON, "[value=yes]", "button.counts"].iter().for_each(|button| phone.follow(button));
+    other.awaits(STREET, ANA, ADDRESS[0].1);
+    println!("At a second shop: {:.1?}.", began.elapsed());
+    assert!(all <= DOWNLOAD_MAX_BYTES);
+}
