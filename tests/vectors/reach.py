@@ -67,6 +67,9 @@ def protocol_reach(check, file, _):
     check.same("secret", secret, box["secret"])
     check.same("name", sha256(b"allod/box/1", secret)[:16], box["name"])
     check.same("slot", slot, box["slot"])
+    backup = file["backup"]
+    of_backup = derive(un(backup["backup_key"]), b"allod/backup-box/1")
+    check.same("backup", hmac(of_backup, b"allod/box-secret/1", backup["market"].encode()), backup["secret"])
     for case in file["texts"]:
         check.same(case["name"], _text(case), case["text"])
         is_code = case["name"] == "a code"

@@ -205,6 +205,7 @@ mod tests {
 
     use allod_core::limits::PASSPHRASE_MAX_BYTES;
     use allod_platform::isolation::{is_alone, passes_alone};
+    use allod_protocol::model::limits::PETNAME_MAX_BYTES;
 
     use super::*;
     use crate::{

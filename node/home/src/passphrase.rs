@@ -103,6 +103,8 @@ mod tests {
     use allod_core::vault::normalized;
     use allod_protocol::model::refusal::Code;
 
+    use allod_core::passphrase::suggestion;
+
     use super::*;
     use crate::fixtures::past_the_lock;
 

@@ -21,6 +21,7 @@ phone-back-up = Back up
 phone-open-by = <b>Open Allod again by { $day }.</b> After that, companies can’t read what you keep up to date for them until you next open it.
 phone-taken-unsent = Allod can only send this while it’s open and online. If you close it now, open it again soon.
 phone-words-why = You’ll need them to open a backup, or if you forget a passphrase. They don’t contain any of your data.
+phone-words-show = Show them
 phone-own-code = To show a code, this phone needs a market of its own.
 markets-reach-phone = A phone always needs a market. Each company’s code names one, so you only need your own to show a code.
 

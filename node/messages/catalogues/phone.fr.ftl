@@ -21,6 +21,7 @@ phone-back-up = Sauvegarder
 phone-open-by = <b>Rouvrez Allod d’ici le { $day }.</b> Ensuite, les entreprises ne pourront plus lire ce que vous tenez à jour pour elles avant votre prochaine visite.
 phone-taken-unsent = Allod ne peut l’envoyer que s’il est ouvert et connecté à internet. Si vous le fermez maintenant, rouvrez-le bientôt.
 phone-words-why = Il vous les faudra pour ouvrir une sauvegarde, ou si vous oubliez une phrase de passe. Ils ne contiennent aucune de vos données.
+phone-words-show = Les afficher
 phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre marché.
 markets-reach-phone = Un téléphone a toujours besoin d’un marché. Le code de chaque entreprise en nomme un : il ne vous faut le vôtre que pour afficher un code.
 

@@ -123,13 +123,14 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
 
 async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
     let peer = wanted.one("device");
-    if context.items(ListDevices::new()).await?.iter().all(|device| device.device != peer) {
+    let Some(device) = context.items(ListDevices::new()).await?.into_iter().find(|device| device.device == peer) else {
         return Ok(nothing_there(context).await);
-    }
+    };
     context.question(Tab::Settings, "devices-page-block").show(html! {
         (back(HERE, "devices-page"))
         (headline(say_about("devices-page-block-title", peer)))
         ul.terms { (term_item("devices-page-block-what")) (term_item("devices-blocked-loans")) }
+        @if device.loans.iter().any(|loan| !loan.requested) { (remark("devices-page-block-first")) }
         (context.confirm("/devices/block", &[("device", peer)], "devices-page-block", HERE, "page-not-now"))
     })
 }

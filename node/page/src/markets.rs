@@ -53,7 +53,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     let none = if by_invitation.is_empty() { "page-markets-none" } else { "page-markets-none-own" };
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back("/settings", "page-place-settings"))
-        (heading("page-markets-title", "page-markets-lead"))
+        (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))
         @if markets.is_empty() {
             (paragraph(none))
             @for market in markets::shipped() {
@@ -103,7 +103,9 @@ fn form(context: &PageContext, given: &FormData) -> Markup {
                 }
                 (Field::text("areas", "page-markets-where", given.one("areas")))
             }
-            (folded("page-markets-proxy", Field::text("proxy", "page-markets-proxy-address", "")))
+            @if !context.is_phone() {
+                (folded("page-markets-proxy", Field::text("proxy", "page-markets-proxy-address", "")))
+            }
             (remark("page-markets-sees"))
             (submit("page-markets-do"))
         }

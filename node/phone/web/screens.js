@@ -35,7 +35,7 @@ export function screens(request) {
     for (const link of page.querySelectorAll("a[href]")) {
       const to = link.getAttribute("href");
       if (/^[a-z]+:/i.test(to)) link.target = "_blank";
-      else Object.assign(link, { href: "#" }).dataset.to = to;
+      else Object.assign(link, { href: to.startsWith("#") ? to : "#" }).dataset.to = to;
     }
     return page;
   }

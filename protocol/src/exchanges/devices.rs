@@ -19,7 +19,7 @@ pub use self::{
 use crate::{
     model::{
         codec::Coded,
-        id::{GrantId, RelationshipId},
+        id::{GrantId, LogId, RelationshipId},
         time::Timestamp,
         words::words,
     },
@@ -110,6 +110,12 @@ impl DeviceRow {
         tx.put(&Key::device(id), self);
         Job::reseal(tx, Key::device(id).bucket())
     }
+}
+
+/// If this entry of ours carries our latest state to a device, whether that is still linked.
+pub fn state_sent_in(tx: &Tx<'_>, peer: &Relationship, entry: (LogId, u64)) -> StoreResult<Option<bool>> {
+    let is_sent = |row: &DeviceRow| row.sent.is_some_and(|(_, sequence)| (peer.my_log, sequence) == entry);
+    DeviceRow::of(tx, peer.id)?.filter(is_sent).map(|row| Ok(row.state(tx, peer)? == LinkState::Linked)).transpose()
 }
 
 /// Follows our own end of a relationship. A device's loans stay listed, since its owner may have lost it.

@@ -11,7 +11,7 @@
 //! cost of opening one or two. A violation panics, so the process ends before anything is written, sent or answered.
 
 use crate::{
-    exchanges::{offers::PeerWish, rights::parcel},
+    exchanges::{devices, offers::PeerWish, rights::parcel},
     model::id::{GrantId, LogId, RelationshipId},
     peer::{
         case::Case,
@@ -143,6 +143,11 @@ pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64)
     let (peer, entry) = (relationship.id, (own.log, sequence));
     if flight.is_none() && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?) {
         return Ok(relationship.frozen.is_none());
+    }
+    if flight.is_none()
+        && let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)?
+    {
+        return Ok(is_linked);
     }
     let flight = flight.expect("I1: something would leave under no grant");
     Ok(lends(tx, relationship.id, flight.grant)?.is_active(tx.wall()))

@@ -11,6 +11,7 @@ use allod_protocol::{
         limits::KEPT_SMALL_BYTES,
         market::{BoxSecret, MarketUrl},
     },
+    peer::platform::Platform,
     peer::{boxes, pairing::invitation::read_invitation},
     wire::{
         body::{Acknowledged, Revoked},
@@ -43,7 +44,7 @@ fn texts() -> Vec<Value> {
             let made = Invitation::named(bytes32("bundle hash"), ways, 1_795_000_000, &mut TestRng::named("secret"));
             made.unwrap().to_text().to_string()
         };
-        let used = shown(&read_invitation(&text).unwrap().boxes());
+        let used = shown(&read_invitation(&text).unwrap().boxes(Platform::Computer));
         json!({ "name": name, "has_address": has_address, "markets": markets, "text": text, "used": used })
     };
     cases.into_iter().map(case).collect()
@@ -110,6 +111,10 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             "box": {
                 "signing_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
                 "name": hex(&secret.name().0), "slot": hex(&boxes::slot(&seed)),
+            },
+            "backup": {
+                "backup_key": hex(&bytes32("backup")), "market": market,
+                "secret": hex(BoxSecret::of_backup(&key("backup"), &market).expose()),
             },
             "texts": texts(),
             "kept": {

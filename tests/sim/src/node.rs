@@ -136,6 +136,12 @@ impl SimNode {
         Settings { name: self.name.clone(), kind: self.kind, carrier, platform }
     }
 
+    /// Whether it can dial an address. A phone's driver fails each such dial.
+    #[must_use]
+    pub fn dials(&self) -> bool {
+        self.platform == Platform::Computer
+    }
+
     /// Both of its clocks.
     #[must_use]
     pub fn now(&self, world_us: u64) -> Now {

@@ -123,8 +123,8 @@ impl Browser {
             },
         });
         // The headless shell has the same engine without the windows around it, and takes far less processor time. It
-        // has no settings, so the whole browser is needed to turn scripts off.
-        if let Some(shell) = find_tool("chromium-headless-shell").filter(|_| habits.scripts) {
+        // has no settings, so the whole browser is needed to turn scripts off, and to keep a profile.
+        if let Some(shell) = find_tool("chromium-headless-shell").filter(|_| habits.scripts && profile.is_none()) {
             options["binary"] = json!(shell);
             options["prefs"] = json!({});
         }

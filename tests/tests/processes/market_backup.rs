@@ -42,7 +42,7 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
 
     // A removal while the market is down reaches it later, also across a crash.
     market.kill();
-    ana.does("rm contact/me/phone --yes");
+    ana.does("remove contact/me/phone --yes");
     awaits_state(&ana, "failing");
     assert!(read(&mut enter(&ana), "/").contains("Your backup needs attention"));
     let _market = serve(&world, "market", &url);
@@ -86,6 +86,6 @@ fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
     assert!(restore(&again, &url, &ana.phrase).json().unwrap()["at"].is_string());
     again.start();
     again.does(&format!("set {CITY}=Brest"));
-    until("the shop hears of the restore", 90, || shop.does("peers show ana")["state"] == "restored");
+    until("the shop says what was taken back", 90, || again.items("grants --given")[0]["state"] == "revoked");
     shop.awaits_refusal(CITY, "ana", "revoked");
 }

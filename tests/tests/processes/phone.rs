@@ -7,7 +7,7 @@ mod long;
 mod losing;
 
 use std::{
-    env,
+    env, fs,
     io::{Read, Write},
     net::{Shutdown, TcpListener, TcpStream},
     path::PathBuf,
@@ -31,6 +31,7 @@ const ANA: &str = "Anastasia";
 const STREET: &str = "contact/me/street";
 const ADDRESS: [(&str, &str); 3] = [("street", "18 quai Perrache"), ("postcode", "69002"), ("city", "Villeurbanne")];
 const BUTTON: &str = "main .actions button";
+const EXPORT: &str = "/settings/everything";
 const NARROW: u8 = 0b00100;
 const FRENCH: u8 = 0b00010;
 
@@ -123,7 +124,7 @@ impl Counter {
         look("phone-first");
         phone.follow(BUTTON);
         phone.find("[value=yes]");
-        look("phone-connect");
+        look("phone-yes");
         phone.follow("[value=yes]");
         ADDRESS.iter().for_each(|(field, value)| phone.fill(&format!("[name$='/{field}']"), value));
         look("phone-ask");
@@ -188,7 +189,8 @@ fn look_at_all_screens(phone: &Browser) {
         let found = phone.run("return [...document.querySelectorAll('a[data-to]')].map(link => link.dataset.to)");
         for found in found.as_array().unwrap().iter().filter_map(|link| link.as_str()?.split('#').next()) {
             let screen = |path: &str| path.split('?').next().unwrap_or_default().to_owned();
-            if found.starts_with('/') && paths.iter().all(|known| screen(known) != screen(found)) {
+            let is_screen = found.starts_with('/') && !found.starts_with(EXPORT);
+            if is_screen && paths.iter().all(|known| screen(known) != screen(found)) {
                 paths.push(found.to_owned());
             }
         }
@@ -220,6 +222,12 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         phone.follow(BUTTON);
         until("the rights request arrives", 60, || !counter.shop.items("rights").is_empty());
         look_at_all_screens(&phone);
+        jump(&phone, "/settings");
+        phone.click(&format!("a[data-to^='{EXPORT}']"));
+        until("her export is saved", 60, || {
+            let mut files = fs::read_dir(counter.world.place()).unwrap().flatten();
+            files.any(|file| fs::read_to_string(file.path()).is_ok_and(|text| text.contains("Valparaiso")))
+        });
 
         counter.shop.stop();
         take_back(&phone);

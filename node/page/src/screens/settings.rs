@@ -1,8 +1,8 @@
 //! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
 
 use allod_api::{
-    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, Lock, NodeReach, RunDoctor, Secret,
-    ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
+    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, Lock, NodeReach,
+    RunDoctor, Secret, ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -63,6 +63,8 @@ async fn settings(context: PageContext) -> PageResult {
         (true, true) => say("page-settings-nearby-only"),
         (true, false) => say("page-no"),
     };
+    let has_devices = !context.is_company() && !context.items(ListDevices::new()).await?.is_empty();
+    let reached = if has_devices { "devices-page-reached" } else { "page-settings-companies" };
     let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
     context.screen(Tab::Settings, "page-place-settings").show(html! {
         div.top {
@@ -94,7 +96,7 @@ async fn settings(context: PageContext) -> PageResult {
             (subheading("page-settings-doing"))
             ul.ledger {
                 (status_row("page-settings-runs", succeeded(locale().since(began).render()), false))
-                (status_row("page-settings-companies", reach, false))
+                (status_row(reached, reach, false))
                 (status_row("page-settings-copied", copied, is_old))
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
@@ -109,7 +111,7 @@ async fn settings(context: PageContext) -> PageResult {
                 @if !context.page.host().is_of_shard() {
                     (setting("page-passphrase", "page-passphrase-what", passphrase_form(&context)))
                 }
-                (setting("page-words-word", "page-words-what", words_form(&context)))
+                (setting("page-words-word", "page-words-what", words_form(&context).await))
                 @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
                 @if context.can_lock() {
                     @let button = context.post_button("", "second", "/lock", "page-lock-now");
@@ -182,7 +184,10 @@ fn passphrase_form(context: &PageContext) -> Markup {
     context.folded_form(action, "/settings/passphrase", action, fields)
 }
 
-fn words_form(context: &PageContext) -> Markup {
+async fn words_form(context: &PageContext) -> Markup {
+    if context.hand_over(Handover::NeedsWords("/settings")).await.is_err() {
+        return link_line(Url::new("/words").with("then", "/settings"), "phone-words-show");
+    }
     context.folded_form("page-words-check", "/settings/words", "page-check", words_field("", false))
 }
 

@@ -27,7 +27,7 @@ impl World {
         match errand {
             Errand::Dial { outbound_id, addresses, boxes } => {
                 let is_there = |to: &NodeId| *to != from.node && self.runs(*to) && !self.network.is_cut(from.node, *to);
-                let direct = self.found_at(&addresses).filter(is_there);
+                let direct = self.found_at(&addresses).filter(|to| self.nodes[from.node.0].dials() && is_there(to));
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
                 if direct.is_some() {
                     self.plan(wait, Coming::Dialled { from, to: direct, outbound_id });

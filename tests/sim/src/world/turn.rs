@@ -250,7 +250,7 @@ impl World {
             }
             Effect::Refuse { exchange } => self.answer(process, exchange, None),
             Effect::Dial { outbound_id, addresses } => {
-                let to = self.found_at(&addresses);
+                let to = self.found_at(&addresses).filter(|_| self.nodes[process.node.0].dials());
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
                 self.plan(wait, Coming::Dialled { from: process, to, outbound_id });
             }

@@ -1,6 +1,6 @@
 //! What `cargo xtask long phone` adds, on the files that are shipped.
 
-use std::{fs, process::Command, time::Instant};
+use std::{process::Command, time::Instant};
 
 use super::*;
 

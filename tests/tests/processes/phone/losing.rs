@@ -1,6 +1,6 @@
 //! The app is killed, opened twice, updated, cut off from its host, and loses its storage.
 
-use std::{fs, process::Command, time::Duration};
+use std::{process::Command, time::Duration};
 
 use allod_tests::process::pair;
 
@@ -36,7 +36,7 @@ pub fn kill_while_lending(kills: u64) {
 }
 
 fn both_logs_verify(counter: &Counter, phone: &Browser) {
-    assert_eq!(counter.shop.does("log verify")["ok"], true);
+    assert_eq!(counter.shop.does("log --verify")["ok"], true);
     assert_eq!(counter.shop.does(&format!("peers show {ANA}"))["state"], "paired");
     jump(phone, "/settings/check");
     phone.awaits("main", "intact");
