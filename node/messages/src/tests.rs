@@ -135,7 +135,7 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let crates = [
         "", "api", "app", "cli", "client", "company", "core", "daemon", "formats", "home", "market", "messages",
-        "network", "page", "person", "platform", "store",
+        "network", "page", "person", "phone", "platform", "store",
     ];
     let mut folders = crates.map(|name| root.join(name).join("src")).to_vec();
     while let Some(folder) = folders.pop() {
@@ -162,7 +162,8 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
 fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<String> {
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
-    const SSL_MODES: [&str; 2] = ["verify-ca", "verify-full"];
+    // Modes of PostgreSQL, and a value of HTML's `autocomplete`.
+    const OF_OTHERS: [&str; 3] = ["verify-ca", "verify-full", "given-name"];
     // The commands' messages for empty listings begin with "no".
     let is_common = |first: &str| COMMON.contains(&first) && !(is_of_commands && first == "no");
     let is_stem = |word: &str| {
@@ -173,7 +174,7 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
         word.bytes().all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
             && word.split_once('-').is_some_and(|(first, _)| !first.is_empty() && !is_common(first) && is_stem(first))
             && !is_stem(word)
-            && !SSL_MODES.contains(word)
+            && !OF_OTHERS.contains(word)
     };
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
     text.split('"').skip(1).step_by(2).filter(is_id).map(str::to_owned).collect()
