@@ -1,14 +1,53 @@
 //! Joins all catalogues of a language into one file, so that a new one needs no line of code.
+//!
+//! A phone gets a shorter file, without comments, the commands' help, and the catalogues of `OF_COMPUTERS`.
 
 use std::{env, fs, io, path::Path};
+
+/// The catalogues of features that no screen of a phone names. A test checks that.
+const OF_COMPUTERS: [&str; 14] = [
+    "buying.page",
+    "collect",
+    "corrections",
+    "gateway",
+    "imports",
+    "mail",
+    "mailboxes",
+    "market_server",
+    "mirror",
+    "offer_file",
+    "payments",
+    "selling",
+    "selling.page",
+    "store",
+];
 
 fn main() -> io::Result<()> {
     let out = env::var_os("OUT_DIR").expect("cargo sets it");
     for name in ["en.ftl", "fr.ftl"] {
-        fs::write(Path::new(&out).join(name), gather(Path::new("catalogues"), name)?)?;
+        let catalogues = Path::new("catalogues");
+        let all = gather(catalogues, name)?;
+        let mut short = all.clone();
+        for feature in OF_COMPUTERS {
+            short = short.replace(&fs::read_to_string(catalogues.join(format!("{feature}.{name}")))?, "");
+        }
+        fs::write(Path::new(&out).join(name), all)?;
+        fs::write(Path::new(&out).join(format!("phone.{name}")), without_help(&short))?;
     }
     println!("cargo::rerun-if-changed=catalogues");
     Ok(())
+}
+
+fn without_help(catalogue: &str) -> String {
+    let mut is_kept = true;
+    let keep = |line: &&str| {
+        // The other lines of a message are indented.
+        if !line.starts_with([' ', '}', '\n']) {
+            is_kept = !line.starts_with('#') && !line.starts_with("help-");
+        }
+        is_kept
+    };
+    catalogue.split_inclusive('\n').filter(keep).collect()
 }
 
 /// The text of each file below `path` whose name has this ending. The order is fixed, so that builds are reproducible.

@@ -3,6 +3,7 @@
 pub use allod_protocol::exchanges::devices::LinkState;
 use allod_protocol::{
     exchanges::devices::{DeviceView, Loan},
+    sharing::grant::overlap,
     step::command::Delivery,
 };
 
@@ -79,19 +80,30 @@ impl DeviceJson {
     }
 }
 
+impl DeviceLoanJson {
+    /// Its selectors that cover one of these paths or selectors.
+    #[must_use]
+    pub fn covering(&self, paths: &[&str]) -> Vec<String> {
+        let covers = |selector: &str, path: &str| match (selector.parse(), path.parse()) {
+            (Ok(selector), Ok(path)) => overlap(&selector, &path),
+            // The path is that of a whole record.
+            _ => selector.strip_prefix(path).is_some_and(|rest| rest.starts_with('/')),
+        };
+        self.selectors.iter().filter(|selector| paths.iter().any(|path| covers(selector, path))).cloned().collect()
+    }
+
+    fn of((loan, requested): (Loan, bool)) -> Self {
+        let Loan { grant, peer, selectors, purpose, until } = loan;
+        let (grant, selectors, purpose) = (grant.to_string(), to_texts(selectors), purpose.to_string());
+        Self { grant, peer, selectors, purpose, until: until.map(Time), requested }
+    }
+}
+
 impl DeviceRequestJson {
     /// The id of the sentence that says what happens next, which takes the fact `peer`.
     #[must_use]
     pub fn message(&self) -> &'static str {
         let has_it = self.told.iter().any(|told| told.state == Delivery::Delivered);
         if has_it { "devices-request-delivered" } else { "devices-request-waits" }
-    }
-}
-
-impl DeviceLoanJson {
-    fn of((loan, requested): (Loan, bool)) -> Self {
-        let Loan { grant, peer, selectors, purpose, until } = loan;
-        let (grant, selectors, purpose) = (grant.to_string(), to_texts(selectors), purpose.to_string());
-        Self { grant, peer, selectors, purpose, until: until.map(Time), requested }
     }
 }

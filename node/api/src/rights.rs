@@ -109,11 +109,13 @@ json_structs! {
         paths: Vec<String>,
         text: String,
         /// Only for a request by letter. Its state can also be `draft`, `paused` or `complained`.
+        #[cfg_attr(target_arch = "wasm32", serde(skip))]
         letter?: Option<LetterJson>,
         /// The last letter that Allod sent, and that did not come back.
         sent?: Option<Mailing>,
         /// Only for a request by letter: the mails that came about it, in order of arrival. Listings leave out their
         /// texts.
+        #[cfg_attr(target_arch = "wasm32", serde(skip))]
         replies?: Option<Vec<LetterReply>>,
         /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
         state: Word<RequestState> as String,

@@ -31,6 +31,7 @@ pub mod peers;
 pub mod records;
 mod relationships;
 pub mod rights;
+mod rules;
 #[cfg(not(target_arch = "wasm32"))]
 mod search;
 pub mod shards;
@@ -60,6 +61,7 @@ pub fn routes() -> Routes {
         records::routes::routes(),
         relationships::routes::routes(),
         rights::routes::routes(),
+        rules::routes(),
         terms::routes::routes(),
         today::routes(),
         #[cfg(not(target_arch = "wasm32"))]

@@ -55,6 +55,18 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 }
 
+/// Names the loans of the same things that other devices have made. It asks for no passphrase, and fails on nothing.
+pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
+    let devices = session.client.call(ListDevices::new()).await.map(|listed| listed.items).unwrap_or_default();
+    for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
+        for loan in device.loans.iter().filter(|loan| !loan.covering(paths).is_empty()) {
+            let things = name_things(&loan.covering(paths));
+            say(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer))?;
+        }
+    }
+    Ok(())
+}
+
 fn show(device: &DeviceJson) -> Done {
     say(msg!(device.message(), peer = &device.device, when = device.last_seen))?;
     let indented = |message| print(&format!("  {}", translate(message)));

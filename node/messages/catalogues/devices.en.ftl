@@ -24,16 +24,17 @@ devices-state-linked = { $peer } is linked. Last contact: { $when }.
 devices-state-waiting = { $peer } isn’t linked yet, and gets nothing. If this doesn’t change, block it and start again under Devices on both.
 devices-state-ended = { $peer } is no longer linked. It blocked this device, or one of the two was restored from a backup.
 devices-blocked = { $peer } is blocked. It gets nothing new from this device, and can’t take anything back.
-devices-blocked-loans = Loans made on that device continue. To take them back, restore its backup with its own 24 words, or write to each company. A phone’s loans stop 90 days after Allod was last opened on it.
+devices-blocked-loans = Loans made on that device continue. To take them back, restore its backup with its own 24 words, or write to each company. What a phone keeps up to date can’t be read from 90 days after Allod was last opened on it. Its other loans last until their end date, if they have one.
 devices-loan = { $peer } has { $things }. To take it back: allod devices revoke { $id }
 devices-loan-requested = { $peer } has { $things }. You’ve asked that device to take it back.
 devices-loan-blocked = { $peer } had { $things } when that device was last in contact.
+devices-also-lent = { $device } also lends { $things } to { $peer }. That loan is separate, and you can take it back under Devices.
 devices-unlisted = { $count ->
         [one] One older loan is only shown on that device.
        *[other] { $count } older loans are only shown on that device.
     }
 devices-newer = It has a newer value for { $things }. To use it here too: allod set { $line }
-devices-request-delivered = { $peer } has received your request, and takes the loan back.
+devices-request-delivered = { $peer } has received your request, and is taking the loan back.
 devices-request-waits = Your request is waiting for { $peer }. The loan continues until Allod next runs there.
 
 ## Events and history.
@@ -47,6 +48,7 @@ log-device-take-back = asked for a loan to be taken back
 
 devices-page = Devices
 devices-page-lead = Link your phone and your computer. Each then shows the other’s loans and can take them back, but can’t lend for it.
+devices-page-keeps = Your other devices keep their own details. Remove it there too.
 devices-page-see = Link or block a device
 devices-page-reached = Companies and devices that can be reached now
 devices-page-link = Link a device
@@ -54,16 +56,19 @@ devices-page-how = Open Devices on both. Show the code on one, and scan it with 
 devices-page-theirs = Scan the other device’s code
 devices-page-ours = Or show this one’s
 devices-market = A phone can only reach this computer through a market.
+devices-page-show-there = Show the code on your computer instead. To show one here, this phone needs a market of its own.
 devices-page-scan = Scan this with your other device
 devices-page-until = On that device, open Settings, then Devices. The code works until { $time }. Keep this page open.
 devices-page-words = Does your other device show the same six words?
 devices-page-phone = Phone
 devices-page-computer = Computer
 devices-page-lent-from = Lent from { $peer }
+devices-page-none-here = You aren’t lending anything from this device
 devices-page-loan = { $peer } has { $things } { $until }.
 devices-page-take-back = Take it back
 devices-page-take-back-title = Take { $things } back from { $peer }?
 devices-page-take-back-how = Only { $peer } can end this loan, so Allod will ask it to. If it’s switched off or Allod is closed there, the loan continues until Allod next runs there.
+devices-page-requested-before = You asked it to take this back before it was blocked. You won’t hear whether it has.
 devices-page-block = Block this device
 devices-page-block-title = Block { $peer }?
 devices-page-block-first = If it’s lost, take back its loans first. It will do that if anyone opens Allod on it. You can’t ask it once it’s blocked.

@@ -78,8 +78,18 @@ pub struct Messages {
 static ENGLISH: Messages = Messages { lang: Lang::English, bundle: LazyLock::new(|| Messages::load(Lang::English)) };
 static FRENCH: Messages = Messages { lang: Lang::French, bundle: LazyLock::new(|| Messages::load(Lang::French)) };
 
+fn phones_source(lang: Lang) -> &'static str {
+    lang.pick(
+        include_str!(concat!(env!("OUT_DIR"), "/phone.en.ftl")),
+        include_str!(concat!(env!("OUT_DIR"), "/phone.fr.ftl")),
+    )
+}
+
 /// All catalogues of a language, as `build.rs` joined them.
 fn source(lang: Lang) -> String {
+    if cfg!(target_arch = "wasm32") {
+        return phones_source(lang).to_owned();
+    }
     lang.pick(include_str!(concat!(env!("OUT_DIR"), "/en.ftl")), include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")))
         .to_owned()
 }

@@ -2,19 +2,24 @@
 
 use std::time::Duration;
 
-use allod_api::{RequestJson, Url};
+use allod_api::{LetterJson, RequestJson, Url};
 
 use crate::{Lang, Messages, letters::wording, locale::Locale};
 
+/// The letter of a request. A phone has none, so its download leaves out their wording.
+pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
+    request.letter.as_ref().filter(|_| !cfg!(target_arch = "wasm32"))
+}
+
 /// What is asked, in a few words.
 pub fn subject(request: &RequestJson, lang: Lang) -> String {
-    let of_letter = request.letter.as_ref().map(|letter| wording::subject(letter, lang));
+    let of_letter = letter_of(request).map(|letter| wording::subject(letter, lang));
     of_letter.unwrap_or_else(|| Messages::of(lang).text(request.right.message("right")))
 }
 
 /// The state of a request in one line.
 pub fn standing(locale: &Locale, request: &RequestJson) -> String {
-    if let Some(letter) = &request.letter {
+    if let Some(letter) = letter_of(request) {
         return wording::title(letter, locale.lang());
     }
     let id = format!("page-request-is-{}", request.state);

@@ -128,33 +128,50 @@ fn each_group_of_payments_has_a_name_in_both_languages() {
     }
 }
 
-#[test]
-fn each_id_that_the_program_names_stands_in_the_catalogues() {
+/// The ids in the sources of these crates of `node`, outside the files that `is_left_out`.
+fn ids_named(crates: &[&str], is_left_out: impl Fn(&std::path::Path) -> bool) -> BTreeSet<String> {
     let known = facts_used(Lang::English).into_keys().collect();
     let mut named = BTreeSet::new();
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let crates = [
-        "", "api", "app", "cli", "client", "company", "core", "daemon", "formats", "home", "market", "messages",
-        "network", "page", "person", "phone", "platform", "store",
-    ];
-    let mut folders = crates.map(|name| root.join(name).join("src")).to_vec();
+    let mut folders = Vec::from_iter(crates.iter().map(|name| root.join(name).join("src")));
     while let Some(folder) = folders.pop() {
-        for entry in std::fs::read_dir(folder).unwrap() {
-            let path = entry.unwrap().path();
+        for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).filter(|it| !is_left_out(it))
+        {
             if path.is_dir() {
                 folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs")
-                && !path.ends_with("messages/src/tests.rs")
-            {
+            } else if path.extension().is_some_and(|extension| extension == "rs") {
                 let text = std::fs::read_to_string(&path).unwrap();
                 named.extend(ids_in(&text, &known, path.starts_with(root.join("cli"))));
             }
         }
     }
     assert!(named.len() > 60, "the program names {} ids", named.len());
+    named
+}
+
+#[test]
+fn each_id_that_the_program_names_stands_in_the_catalogues() {
+    let crates = [
+        "", "api", "app", "cli", "client", "company", "core", "daemon", "formats", "home", "market", "messages",
+        "network", "page", "person", "phone", "platform", "store",
+    ];
+    let named = ids_named(&crates, |path| path.ends_with("messages/src/tests.rs"));
     for lang in Lang::ALL {
         let lacking: Vec<_> = named.iter().filter(|id| !Messages::of(lang).has(id)).collect();
         assert!(lacking.is_empty(), "{lang:?} lacks {lacking:#?}");
+    }
+}
+
+#[test]
+fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
+    let is_of_computers =
+        |path: &std::path::Path| path.file_stem().is_some_and(|it| it == "computer" || it == "server");
+    let named = ids_named(&["page", "phone"], is_of_computers);
+    for source in Lang::ALL.map(phones_source) {
+        let has = BTreeSet::from_iter(source.lines().filter_map(|line| Some(line.split_once(" =")?.0)));
+        let quoted = source.split("{ ").filter_map(|rest| Some(rest.split_once(" }")?.0));
+        let wanted = named.iter().map(String::as_str).chain(quoted.filter(|id| Messages::of(Lang::English).has(id)));
+        assert_eq!(Vec::from_iter(wanted.filter(|id| !has.contains(id))), [""; 0]);
     }
 }
 

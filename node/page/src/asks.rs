@@ -105,7 +105,8 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
             h1 { (msg!("page-company-asks", peer = mentioned(peer), count = self::things(ask, &[]).len())) }
             p.lead {
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
-                @let reason = ask.reason.as_text();
+                // A reason must not be able to end its own quotation.
+                @let reason = ask.reason.as_text().replace(['“', '”', '«', '»', '"'], "'");
                 @if !reason.is_empty() { " " (msg!("page-ask-reason", reason)) }
             }
             p.soft { (identity(&view)) " " (msg!(how_connected, day = locale().day(&view.since))) }

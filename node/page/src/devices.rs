@@ -2,14 +2,14 @@
 
 use allod_api::{BlockDevice, DeviceDetailJson, DeviceJson, LinkState, ListDevices, RevokeOnDevice, Url};
 use allod_client::ClientError;
-use allod_messages::things::{purpose, selector_label};
+use allod_messages::things::{ME, purpose, selector_label};
 use maud::{Markup, Render, html};
 
 pub use crate::pairing::DEVICES as HERE;
 use crate::{
     framework::{
-        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention, mention_own,
-        nothing_there, parts::*, time,
+        Choice, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention,
+        mention_own, nothing_there, parts::*, time,
     },
     pairing::{Aim, code_fields, show_form},
 };
@@ -24,7 +24,13 @@ pub fn routes() -> Routes {
 
 /// The entry on the Settings screen.
 pub fn setting() -> Markup {
-    html! { section.part { (subheading("devices-page")) (paragraph("devices-page-lead")) (link_line(HERE, "devices-page-see")) } }
+    html! {
+        section.part {
+            (subheading("devices-page"))
+            (paragraph("devices-page-lead"))
+            (link_line(HERE, "devices-page-see"))
+        }
+    }
 }
 
 async fn list(context: PageContext) -> PageResult {
@@ -32,7 +38,7 @@ async fn list(context: PageContext) -> PageResult {
     context.screen(Tab::Settings, "devices-page").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("devices-page", "devices-page-lead"))
-        @for device in &devices { (one(&context, device)) }
+        @for (number, device) in devices.iter().enumerate() { (one(&context, number, device)) }
         section.part { (subheading("devices-page-link")) (paragraph("devices-page-how")) }
         div.sides.even {
             section.part {
@@ -48,7 +54,7 @@ async fn list(context: PageContext) -> PageResult {
     })
 }
 
-fn one(context: &PageContext, device: &DeviceJson) -> Markup {
+fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
     let (peer, is_blocked) = (&device.device, device.state == LinkState::Blocked);
     html! {
         section.part {
@@ -57,8 +63,15 @@ fn one(context: &PageContext, device: &DeviceJson) -> Markup {
             @if !device.newer.is_empty() {
                 div.note {
                     (bold_line(say_about("devices-page-newer", peer)))
-                    p { (differences(&device.newer)) }
-                    (adoption(context.to(adoption_path(HERE)), &device.newer))
+                    (context.part_form(adoption_path(HERE), html! {
+                        @for (place, detail) in device.newer.iter().enumerate() {
+                            (Choice::checkbox(&detail.path, &format!("newer{number}-{place}"), &detail.value)
+                                .checked(true)
+                                .label(difference(detail)))
+                        }
+                        (aside("devices-page-adopt-how"))
+                        (second_submit("devices-page-adopt"))
+                    }))
                 }
             }
             @if is_blocked && !device.loans.is_empty() { (remark("devices-blocked-loans")) }
@@ -82,6 +95,8 @@ fn loans(device: &DeviceJson) -> Markup {
                     @let path = Url::new("/devices/take-back").with("loan", &loan.grant);
                     p { a href=(path.as_str()) { (with_unseen("devices-page-take-back", bdi(&loan.peer))) } }
                 }
+            } @else if loan.requested {
+                (aside("devices-page-requested-before"))
             }
         }
     };
@@ -101,18 +116,38 @@ pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError>
     })
 }
 
+/// Names the loans of the same things that other devices have made, which nothing done here ends.
+pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, PageError> {
+    let devices = context.items(ListDevices::new()).await?;
+    Ok(html! {
+        @for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
+            @for loan in device.loans.iter().filter(|loan| !loan.covering(paths).is_empty()) {
+                @let things = mention_own(&loan.covering(paths));
+                (remark(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer)))
+            }
+        }
+    })
+}
+
+/// Says that a removal of one of the person's details does not reach her other devices.
+pub async fn keeping(context: &PageContext, path: &str) -> Result<Markup, PageError> {
+    let is_kept = path.starts_with(ME) && !context.items(ListDevices::new()).await?.is_empty();
+    Ok(html! { @if is_kept { (term_item("devices-page-keeps")) } })
+}
+
 async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
     let devices = context.items(ListDevices::new()).await?;
     let id = wanted.one("loan");
     let found = devices.iter().find_map(|device| Some((device, device.loans.iter().find(|loan| loan.grant == id)?)));
     let Some((device, loan)) = found else { return Ok(nothing_there(context).await) };
     let title = msg!("devices-page-take-back-title", peer = &loan.peer, things = mention_own(&loan.selectors));
+    let hidden = [("loan", loan.grant.as_str())];
     context.question(Tab::Companies, "devices-page-take-back").show(html! {
         (back("/companies", "page-place-companies"))
         (heading(title, msg!("page-lend-purpose", purpose = purpose(&locale(), &loan.purpose))))
         p { (say_about("devices-page-take-back-how", &device.device)) }
         (remark(say_about("page-ask-may-remember", &loan.peer)))
-        (context.confirm("/devices/take-back", &[("loan", &loan.grant)], "devices-page-take-back", "/companies", "page-not-now"))
+        (context.confirm("/devices/take-back", &hidden, "devices-page-take-back", "/companies", "page-not-now"))
     })
 }
 
@@ -140,16 +175,13 @@ async fn block(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.done(HERE, say_about("devices-blocked", &blocked.device)))
 }
 
-/// Renders each new value beside the one that it would replace.
-fn differences(newer: &[DeviceDetailJson]) -> Markup {
-    let line = |detail: &DeviceDetailJson| {
-        let (label, value) = (selector_label(&locale(), &detail.path), html! { span.yours { (bdi(&detail.value)) } });
-        match &detail.ours {
-            Some(ours) => say(msg!("devices-page-changed", label, value, ours)),
-            None => say(msg!("devices-page-added", label, value)),
-        }
-    };
-    html! { @for detail in newer { (line(detail)) br; } (say("devices-page-adopt-how")) }
+/// Renders a new value beside the one that it would replace.
+fn difference(detail: &DeviceDetailJson) -> Markup {
+    let (label, value) = (selector_label(&locale(), &detail.path), html! { span.yours { (bdi(&detail.value)) } });
+    match &detail.ours {
+        Some(ours) => say(msg!("devices-page-changed", label, value, ours)),
+        None => say(msg!("devices-page-added", label, value)),
+    }
 }
 
 fn adoption_path(then: &str) -> Url {
@@ -170,7 +202,8 @@ fn adoption(action: String, newer: &[DeviceDetailJson]) -> Markup {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |DeviceJson { device, newer, .. }: DeviceJson| {
         let values = Vec::from_iter(newer.iter().map(|detail| (&detail.path, &detail.value)));
-        Item::new(Rank::NewCompany, say_about("devices-page-newer", &device), HERE, differences(&newer))
+        let lines = html! { @for detail in &newer { (difference(detail)) br; } (say("devices-page-adopt-how")) };
+        Item::new(Rank::NewCompany, say_about("devices-page-newer", &device), HERE, lines)
             .action_form(adoption(reader.to(adoption_path("/")), &newer))
             .cause(format!("{values:?}"))
             .done_as("page-today-ignore")

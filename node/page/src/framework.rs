@@ -19,7 +19,7 @@ mod host;
 pub mod lent;
 pub mod live;
 pub mod news;
-mod overview;
+pub mod overview;
 mod paging;
 pub mod parts;
 mod places;

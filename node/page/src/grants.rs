@@ -6,7 +6,7 @@ use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
 };
 use allod_messages::things::{gather, selectors_of, text_field};
-use allod_protocol::step::command::{Delivery, Purge};
+use allod_protocol::step::command::{Delivery, Mode, Purge};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -69,6 +69,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             (term_item("page-may-remember"))
         }
         (downloads(peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
+        (crate::devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
             p { (msg!("page-take-back-keeps", peer, things = mention(&selectors_of(&kept)))) }
         }
@@ -108,7 +109,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         match heard {
             true => (true, "page-taken-heard", html! {}),
             false if asked.has("kept") => (false, "page-markets-taken", say_about("page-markets-taken-how", peer)),
-            false if context.is_phone() => (false, "page-taken-unheard", late(say("phone-taken-unsent"))),
+            false if context.is_phone() => (false, "page-taken-unheard", late(say_about("phone-taken-unsent", peer))),
             false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),
         },
         if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
@@ -145,7 +146,12 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
     for some in single.chunks(LINES) {
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
-    let following = lent.following();
+    // A paused loan follows too, once it is resumed.
+    let follows = |path: &str| {
+        let mut following =
+            lent.grants.iter().filter(|grant| matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference)));
+        following.any(|grant| grant.selectors.iter().any(|selector| covers(selector, path)))
+    };
     let mut values = Vec::new();
     for selector in selectors {
         let field = fields.iter().find(|field| field.selector.as_text() == selector);
@@ -154,7 +160,7 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
         let value = match field {
             _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
-            Some(field) if Some(field.at) > lent_at && following.holders(&selector).is_empty() => {
+            Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
                 let history = context.all(ReadHistory::new(&selector)).await?;
                 let then = history.into_iter().filter(|version| Some(version.at) <= lent_at);
                 then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))

@@ -35,6 +35,7 @@ async fn choose(context: PageContext) -> PageResult {
     peers.retain(|peer| peer.state != PeerState::Closed);
     let ours = context.items(ListMarkets::new()).await?.into_iter().map(|one| one.market).collect_vec();
     let known = kept.market.iter().chain(&ours).chain(peers.iter().flat_map(|peer| &peer.markets)).unique();
+    let known = known.collect_vec();
     let option = |(place, market): (usize, &String)| {
         let users = peers.iter().filter(|peer| !ours.contains(market) && peer.markets.contains(market));
         let users = users.map(|peer| &peer.peer).collect_vec();
@@ -42,7 +43,9 @@ async fn choose(context: PageContext) -> PageResult {
             (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
             @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = some_names(&users))) }
         };
-        Choice::radio("market", &format!("market{place}"), market).titled(market.render(), hint)
+        Choice::radio("market", &format!("market{place}"), market)
+            .checked(known.len() == 1)
+            .titled(market.render(), hint)
     };
     context.question(Tab::Settings, "market-backup-title").show(html! {
         (back("/settings", "page-place-settings"))
@@ -52,7 +55,7 @@ async fn choose(context: PageContext) -> PageResult {
         form.stack method="post" action=(context.to(HERE)) data-still {
             fieldset.part {
                 (legend("market-backup-which"))
-                div.choices { @for known in known.enumerate() { (option(known)) } }
+                div.choices { @for known in known.iter().copied().enumerate() { (option(known)) } }
                 (Field::text("other", hinted("market-backup-other", "market-backup-other-who"), ""))
             }
             (remark("market-backup-words"))

@@ -5,9 +5,9 @@ pub mod retries;
 use std::time::Duration;
 
 use allod_api::{
-    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson, LetOthersReach, ListPeers,
-    MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState, PeerJson, RenamePeer, ReportMove,
-    ShowPairing, ShowStatus, Text, Url,
+    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson, LetOthersReach, ListDevices,
+    ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState, PeerJson,
+    RenamePeer, ReportMove, ShowPairing, ShowStatus, Text, Url,
 };
 use allod_client::ClientError;
 use allod_formats::qr;
@@ -176,15 +176,22 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
 pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, PageError> {
     let status = context.call(ShowStatus::new().brief(true)).await?;
     if context.is_phone() && !status.is_reached() {
-        return Ok(html! { p { (crate::markets::suggestion("phone-own-code")) } });
+        let id = if aim == Aim::Device { "devices-page-show-there" } else { "phone-own-code" };
+        return Ok(html! { p { (crate::markets::suggestion(id)) } });
     }
-    let (is_device, needed) = (aim == Aim::Device, status.reach == NodeReach::None);
+    let is_device = aim == Aim::Device;
+    let needed =
+        if is_device { context.items(ListMarkets::new()).await?.is_empty() } else { status.reach == NodeReach::None };
     let fields = html! {
         @if is_device { (hidden_field("device", "yes")) }
-        @if needed { p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) } }
+        @if needed {
+            p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) }
+        }
         @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
         @if !status.is_reached() {
-            (Choice::checkbox("reach", "reach", "yes").required(true).titled("page-connect-reach", "page-connect-reach-how"))
+            (Choice::checkbox("reach", "reach", "yes")
+                .required(true)
+                .titled("page-connect-reach", "page-connect-reach-how"))
         }
         (second_submit("page-connect-show"))
     };
@@ -342,6 +349,9 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     context.question(Tab::Companies, title).show(html! {
         (back(back_to, title))
         (how)
+        @if invited.device && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
+            div.note.bad { p { (crate::markets::suggestion("code-no-phones")) } }
+        }
         div.qr role="img" aria-label=(say_text(name)) data-wait { (drawn(invitation)) }
         details { (summary_line("page-connect-as-text")) p.opened.code { (invitation) } }
         div.actions {
@@ -359,8 +369,10 @@ async fn poll(
     patience: Duration,
 ) -> Result<PairingJson, PageError> {
     let request = ShowPairing::new(id).seen(seen);
-    let asked = context.within(patience, context.call(request));
-    asked.await.unwrap_or_else(|| Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }))
+    match context.within(patience, context.call_or_none(request)).await {
+        Some(asked) => asked?.ok_or_else(|| context.tell("/connect", "page-connect-interrupted").into()),
+        None => Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }),
+    }
 }
 
 /// Shows a pairing's current stage. The query's `name` is the company's new petname, since the pairing only knows the
@@ -377,15 +389,15 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
     }
     let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
-        Some(PairingState::Comparing) if view.device => compare(&context, &id, &view, &context.peer(peer).await?),
-        Some(PairingState::Paired) if view.device => {
-            return Ok(context.tell(DEVICES, say_about("devices-paired", peer)));
+        Some(PairingState::Comparing) if view.device => {
+            compare(&context, &id, &view, &context.peer(peer).await?, &device_name(&context).await?)
         }
+        Some(PairingState::Paired) if view.device => return Ok(go(DEVICES)),
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
-            html! { (compare(&context, &id, &view, &company)) (missed(&context, "").await?) }
+            html! { (compare(&context, &id, &view, &company, view.peer.as_text())) (missed(&context, "").await?) }
         }
-        Some(PairingState::Waiting) if !view.by_code => waiting(&context.here.to_string(), peer),
+        Some(PairingState::Waiting) if !view.by_code => waiting(&context.here.to_string(), peer, view.device),
         Some(PairingState::Paired) => {
             return Ok(match context.within(patience, first_ask(&context, peer)).await {
                 Some(ask) => go(Url::new("/asks").part(&ask?)),
@@ -418,14 +430,20 @@ async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageErro
     }
 }
 
-fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson) -> Markup {
+/// A free name for the other device. Both carry their owner's name, which would not tell them apart.
+async fn device_name(context: &PageContext) -> Result<String, PageError> {
+    let kind = say_text(if context.is_phone() { "devices-page-computer" } else { "devices-page-phone" });
+    let devices = context.items(ListDevices::new()).await?;
+    let mut names = std::iter::once(kind.clone()).chain((2..).map(|number| format!("{kind} {number}")));
+    Ok(names.find(|name| devices.iter().all(|device| device.device != *name)).unwrap_or_default())
+}
+
+fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson, suggested: &str) -> Markup {
     let peer = view.peer.as_text();
     let others = view.others_tried;
     let [yes, no] =
         if view.by_code { ["page-by-code-yes", "page-by-code-no"] } else { ["page-words-same", "page-words-differ"] };
     let label = if view.by_code { say("page-company-call") } else { hinted("page-company-call", identity(company)) };
-    // Both devices carry their owner's name, which would not tell them apart.
-    let other = say_text(if context.is_phone() { "devices-page-computer" } else { "devices-page-phone" });
     let (title, back_to) = beginning(view.device);
     html! {
         (back(back_to, title))
@@ -449,7 +467,7 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
         }
         (context.part_form(format!("/connect/{id}/words"), html! {
             (hidden_field("peer", peer))
-            (Field::text("name", label, if view.device { &other } else { peer }))
+            (Field::text("name", label, suggested))
             div.actions {
                 button name="same" value="yes" { (say(yes)) }
                 (value_button("same", "no", no))
@@ -476,13 +494,13 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
     Ok(go(Url::new("/connect").part(&id).with_some("name", is_renamed.then_some(wanted))))
 }
 
-fn waiting(here: &str, peer: &str) -> Markup {
+fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
     html! {
         (heading(msg!("page-waiting-title", peer), "page-waiting-how"))
         ol.way aria-live="polite" data-wait {
             li { (bold("page-waiting-you")) }
             li.now { b { (say_about("page-waiting-them", peer)) } (soft("page-waiting-open")) }
-            li.ahead { (bold("page-waiting-then")) (soft("page-waiting-nothing")) }
+            li.ahead { (bold("page-waiting-then")) @if !is_device { (soft("page-waiting-nothing")) } }
         }
         div.actions {
             (button_to(here, "page-look-again"))

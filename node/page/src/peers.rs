@@ -3,9 +3,10 @@
 pub(crate) mod untold;
 
 use allod_api::{AcceptBackup, DoubtJson, PeerJson};
+use allod_protocol::step::command::{GrantState, PeerState};
 use maud::{Markup, html};
 
-use crate::framework::{Field, PageContext, PageError, PageResult, Routes, company_path, parts::*};
+use crate::framework::{Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*};
 
 pub fn routes() -> Routes {
     Routes::new().post("/companies/{peer}/accept-backup", accept_backup)
@@ -13,7 +14,9 @@ pub fn routes() -> Routes {
 
 /// The sentence of a company's first doubt, for lists.
 pub fn first(peer: &PeerJson) -> Option<Markup> {
-    peer.doubts.first().map(|doubt| sentence(&peer.peer, doubt))
+    // That her own loans are paused matters more than that the company's are.
+    let is_first = is_news(peer) || peer.state != PeerState::Restored;
+    peer.doubts.first().filter(|_| is_first).map(|doubt| sentence(&peer.peer, doubt))
 }
 
 fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
@@ -49,7 +52,18 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
     let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
     let names = Vec::from_iter(doubted.map(|(name, _)| name.as_str()).take(SHOWN));
     let peers = views(context, &names).await?;
-    Ok(html! { @for peer in &peers { (notes(context, peer)) } })
+    let paused = overview.companies.iter().filter(|(_, company)| {
+        !company.is_doubted && company.grants.iter().any(|grant| grant.state == GrantState::Suspended)
+    });
+    Ok(html! {
+        @for peer in &peers { (notes(context, peer)) }
+        @for (name, _) in paused.take(SHOWN) {
+            div.note {
+                p { (say_about("page-company-paused", name)) }
+                (link_line(company_path(name), "page-paused-see"))
+            }
+        }
+    })
 }
 
 async fn accept_backup(context: PageContext, name: String) -> PageResult {

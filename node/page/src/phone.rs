@@ -6,7 +6,10 @@ mod words;
 
 use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, Url};
 use allod_messages::rights::path;
-use allod_protocol::step::command::{NodeKind, PeerState};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{NodeKind, PeerState},
+};
 use futures::FutureExt;
 use maud::Markup;
 
@@ -61,6 +64,10 @@ impl Features for Phone {
                 _ => Ok(()),
             }
         })
+    }
+
+    fn backups<'c>(&self, context: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
+        Box::pin(async { Ok((context.phone().last_copy(), Markup::default())) })
     }
 
     fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {

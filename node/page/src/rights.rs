@@ -114,7 +114,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     if !request.is_ours() {
         return queue::one(&context, &request, None).await;
     }
-    if let Some(letter) = &request.letter {
+    if let Some(letter) = allod_messages::rights::letter_of(&request) {
         context.hand_over(Handover::Request(letter)).await?;
     }
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));

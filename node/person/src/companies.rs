@@ -2,11 +2,9 @@
 
 pub(crate) mod corrections;
 pub mod directory;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod directory_files;
 pub(crate) mod edits;
 pub(crate) mod lookup;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod mail_senders;
 mod payee_summary;
 pub(crate) mod peer_cache;
@@ -15,5 +13,4 @@ pub(crate) mod register;
 pub(crate) mod routes;
 pub(crate) mod stored_record;
 pub mod uncategorized_payees;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod unsubscribe;

@@ -4,5 +4,4 @@ pub(crate) mod contracts;
 mod health;
 pub mod names;
 pub mod routes;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod sql;

@@ -5,19 +5,12 @@
 pub mod cancellations;
 pub mod composer;
 pub mod listing;
-#[cfg(not(target_arch = "wasm32"))]
 mod move_checklist;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod move_plan;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod moving;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod own_reply;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod replies;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod routes;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod sending;
 pub mod store;
 pub mod terms;

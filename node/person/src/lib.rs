@@ -1,42 +1,61 @@
-//! The logic of a person's own affairs: companies, money, bills, mail, letters, rules and buying.
-//!
-//! A phone serves only rules and the register of companies. The module `computer` adds the rest.
+//! The logic of a person's own affairs: companies, money, bills, mail, letters and buying. A phone runs none of it.
 
 #[macro_use]
 extern crate allod_app;
-#[cfg(not(target_arch = "wasm32"))]
 #[macro_use]
 extern crate allod_messages;
 
-#[cfg(not(target_arch = "wasm32"))]
 mod answers;
 pub mod bills;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod buying;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod collect;
 pub mod companies;
-#[cfg(not(target_arch = "wasm32"))]
-mod computer;
 pub mod insights;
 pub mod letters;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod mail;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod mailboxes;
 pub mod payments;
-mod rules;
 
 use allod_app::server::{Hooks, Routes};
+
+use self::companies::{
+    directory_files::{companies_find, companies_lists, companies_update},
+    mail_senders::companies_senders,
+    uncategorized_payees::{unknown_payees, unknown_payees_answer},
+    unsubscribe::{companies_unsubscribe, companies_unsubscribed},
+};
 
 /// This crate's part of the control API.
 #[must_use]
 pub fn routes() -> Routes {
     Routes::from([
+        answers::routes(),
+        bills::routes::routes(),
+        bills::attachments::routes(),
+        buying::routes::routes(),
+        collect::routes::routes(),
         companies::routes::routes(),
-        rules::routes(),
-        #[cfg(not(target_arch = "wasm32"))]
-        computer::routes(),
+        routes!(
+            "companies",
+            [
+                companies_find,
+                companies_update,
+                companies_lists,
+                companies_senders,
+                unknown_payees,
+                unknown_payees_answer,
+                companies_unsubscribe,
+                companies_unsubscribed
+            ]
+        ),
+        insights::routes::routes(),
+        insights::sql::routes(),
+        letters::moving::routes(),
+        letters::routes::routes(),
+        letters::terms::routes(),
+        mail::routes::routes(),
+        mailboxes::routes::routes(),
+        payments::routes(),
     ])
 }
 
@@ -45,11 +64,8 @@ pub fn routes() -> Routes {
 pub fn with_hooks(hooks: Hooks) -> Hooks {
     Hooks {
         petname: Some(|api, name| Box::pin(companies::lookup::peer(api, name.to_owned()))),
-        #[cfg(not(target_arch = "wasm32"))]
         list_rights: Some(|api, list| Box::pin(letters::listing::list(api, list))),
-        #[cfg(not(target_arch = "wasm32"))]
         show_right: Some(|api, id| Box::pin(letters::sending::with_outgoing(api, id))),
-        #[cfg(not(target_arch = "wasm32"))]
         after_removal: Some(|api, kind| {
             Box::pin(async move {
                 allod_app::files::after_removal(api, kind.as_ref()).await?;

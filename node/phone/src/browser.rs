@@ -93,8 +93,8 @@ pub fn stopped() {
     shell().stopped();
 }
 
-/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed. Dropping the future aborts
-/// the signal that the call was given.
+/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed. Dropping the future
+/// aborts the signal that the call was given.
 fn call<T: Send + 'static>(
     begin: impl FnOnce(&Shell, JsValue) -> Promise,
     read: fn(JsValue) -> Option<T>,
@@ -142,8 +142,8 @@ impl Environment for InBrowser {
         spawn_local(async { work() });
     }
 
-    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site that lacks the header
-    /// `Access-Control-Allow-Origin` from one that is down.
+    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site that lacks the
+    /// header `Access-Control-Allow-Origin` from one that is down.
     fn fetch<'a>(
         &self,
         url: &'a str,
@@ -185,7 +185,8 @@ fn is_this_machine(host: &str) -> bool {
 struct Fetcher(Reach);
 
 impl Fetcher {
-    /// A page can't see the address behind a name. But a name needs a valid certificate, which routers and printers lack.
+    /// A page can't see the address behind a name. But a name needs a valid certificate, which routers and
+    /// printers lack.
     fn may_call(&self, uri: &Uri) -> bool {
         let host = uri.host().unwrap_or_default().trim_end_matches('.');
         let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {

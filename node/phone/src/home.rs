@@ -13,7 +13,10 @@ use allod_core::{
 };
 use allod_crypto::{LockedVault, Vault};
 use allod_platform::rng;
-use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::store::{Batch, Row, Store, StoreFault, View},
+};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
@@ -33,11 +36,13 @@ pub struct Settings {
     pub lang: String,
     /// Whether the person has shown that she has the 24 words.
     pub has_words: bool,
+    /// The time of the last backup that was saved as a file or restored.
+    pub copied: Option<Timestamp>,
 }
 
 impl Settings {
-    pub fn new(node: String, name: String, lang: &str, has_words: bool) -> Self {
-        Self { format: FORMAT, node, name, lang: lang.to_owned(), has_words }
+    pub fn new(node: String, name: String, lang: &str, restored: Option<Timestamp>) -> Self {
+        Self { format: FORMAT, node, name, lang: lang.to_owned(), has_words: restored.is_some(), copied: restored }
     }
 
     fn put(&self, batch: &mut Batch) {

@@ -52,6 +52,7 @@ struct Session {
     said: Option<Markup>,
     /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
     tapped: Timestamp,
+    is_asleep: bool,
 }
 
 /// Opens the stored home, if there is one, and returns the router of all screens.
@@ -63,8 +64,10 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
     let chosen = stored.iter().flatten().next().map(|(home, _)| home.settings().lang);
     let lang = if chosen.as_deref().unwrap_or(lang).starts_with("fr") { Lang::French } else { Lang::English };
     let explain = |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
-    let app =
-        App { session: Mutex::new(Session { lang, said: None, tapped: time_text::now() }), making: Default::default() };
+    let app = App {
+        session: Mutex::new(Session { lang, said: None, tapped: time_text::now(), is_asleep: false }),
+        making: Default::default(),
+    };
     let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
     if let Some((home, store)) = stored.map_err(explain)? {
         let vault = home.vault().map_err(explain)?;
@@ -106,7 +109,10 @@ impl Host for App {
 
     fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
         let (mut session, now) = (locked(&self.session), time_text::now());
-        let is_asleep = now.since(session.tapped) > IDLE_MAX && self.is_protected();
+        // A clock that is set back must not wake a session.
+        let is_idle = now.since(session.tapped).max(session.tapped.since(now)) > IDLE_MAX;
+        session.is_asleep = (session.is_asleep || is_idle) && self.is_protected();
+        let is_asleep = session.is_asleep;
         let is_tap = !is_refresh && !is_asleep;
         if is_tap {
             session.tapped = now;
@@ -123,7 +129,8 @@ impl Host for App {
     }
 
     fn wake(&self, _: &HeaderMap) {
-        locked(&self.session).tapped = time_text::now();
+        let mut session = locked(&self.session);
+        (session.tapped, session.is_asleep) = (time_text::now(), false);
     }
 
     fn forget(&self) {
@@ -162,12 +169,16 @@ impl Host for App {
 }
 
 impl PhoneHost for App {
+    fn last_copy(&self) -> Option<Timestamp> {
+        node::running()?.home.settings().copied
+    }
+
     fn browser(&self) -> Browser {
         browser::describe()
     }
 
     fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
-        let settings = Settings::new(node_id(&mut rng()), name, self.lang().as_str(), false);
+        let settings = Settings::new(node_id(&mut rng()), name, self.lang().as_str(), None);
         let (vault, _) = Vault::create(Protection::None, &mut rng());
         Box::pin(self.make(settings, Box::new(vault), MemoryStore::new()))
     }
@@ -180,7 +191,8 @@ impl PhoneHost for App {
             let mut store = MemoryStore::new();
             backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
             protect(&mut backup.vault, None, &mut rng());
-            let settings = Settings::new(backup.about.node, backup.about.name, self.lang().as_str(), true);
+            let settings =
+                Settings::new(backup.about.node, backup.about.name, self.lang().as_str(), Some(backup.about.at));
             self.make(settings, Box::new(backup.vault), store).await
         })
     }

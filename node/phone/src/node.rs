@@ -101,11 +101,11 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         event_buffer,
         markets,
         stopping: node.stopping.subscribe(),
-        hooks: allod_person::with_hooks(Hooks::default()),
+        hooks: Hooks::default(),
         extensions: Extensions::new(),
     });
     let own = routes!("node", [status, lock, unlock, change_passphrase, examine, backup]);
-    let Routes { router, entries } = Routes::from([allod_app::routes(), allod_person::routes(), own]);
+    let Routes { router, entries } = Routes::from([allod_app::routes(), own]);
     let no_route = |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
     let router = input::enforced(router, &entries).fallback(no_route).with_state(api.clone());
     let answer = move |request| answer(router.clone(), request).boxed();
@@ -219,5 +219,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
-    Ok(snapshot::in_memory(&api, usize::MAX).await?.ok_or_else(|| internal("backup"))?.into_response())
+    let backup = snapshot::in_memory(&api, usize::MAX).await?.ok_or_else(|| internal("backup"))?;
+    node().home.change(|settings| settings.copied = Some(api.now())).await?;
+    Ok(backup.into_response())
 }

@@ -7,6 +7,8 @@ import { TakenOver, open } from "./storage.js";
 const SCAN_WITHIN = 30000;
 // A failed commit reloads the app at most this often, so that a full phone does not reload for ever.
 const RELOAD_EVERY = 60000;
+// No code is longer. The rest of a longer link is dropped.
+const LINK_MAX = 4096;
 
 const notes = document.querySelector("main.shell");
 const ended = new AbortController();
@@ -36,7 +38,9 @@ function notSaved(error) {
 
 async function http([method, url], headers, body, most, signal) {
   const stop = new AbortController();
-  for (const cause of [signal, ended.signal]) cause.addEventListener("abort", () => stop.abort(), { signal: stop.signal });
+  for (const cause of [signal, ended.signal]) {
+    cause.addEventListener("abort", () => stop.abort(), { signal: stop.signal });
+  }
   try {
     ended.signal.throwIfAborted();
     const options = { method, headers, body, credentials: "omit", redirect: "manual", signal: stop.signal };
@@ -80,7 +84,7 @@ function scan(picture) {
 
 // The screen for the code in the address, which is then removed, so that the browser's history does not keep it.
 function linked() {
-  const code = location.hash.slice(1);
+  const code = location.hash.slice(1, LINK_MAX);
   if (!code) return null;
   history.replaceState(null, "", "/");
   return `/scanned?${new URLSearchParams({ text: code.replace(/%3A/i, ":") })}`;

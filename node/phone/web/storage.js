@@ -1,7 +1,7 @@
 // The home's rows in IndexedDB, with one writer at a time.
 //
-// A tab that opens the home writes its own name into it, in the transaction that reads the rows. Each commit checks that
-// name. So a tab that was frozen while another took over can never add to a log that has gone on without it.
+// A tab that opens the home writes its own name into it, in the transaction that reads the rows. Each commit checks
+// that name. So a tab that was frozen while another took over can never add to a log that has gone on without it.
 
 const ROWS = "rows";
 const WRITER = "writer";

@@ -4,8 +4,8 @@
 //! the relationship on both, and each has said so. Each then shows the other its details and a list of its loans, and
 //! takes a loan back when the other asks. Nothing else follows from a link, and no entry can mark a relationship.
 //!
-//! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so does a restore on either
-//! side, since a thief may have made it.
+//! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so does a restore on
+//! either side, since a thief may have made it.
 
 mod state;
 mod tasks;
@@ -74,6 +74,10 @@ struct DeviceRow {
     /// Its loans that we have asked it to take back, for as long as it lists them.
     requested: Vec<GrantId>,
     is_blocked_here: bool,
+    /// The fields of the details that we had when we last looked.
+    ours: Vec<String>,
+    /// The details that we have removed, and when. What the device wrote before that is not kept here.
+    removed: Vec<(String, Timestamp)>,
 }
 
 impl Coded for DeviceRow {}
@@ -103,6 +107,21 @@ impl DeviceRow {
         if let Some((_, sequence)) = self.sent.take() {
             log::drop_payload(tx, peer.id.scope(peer.my_log), sequence);
         }
+    }
+
+    /// Notes the details that we have removed since the last look, and drops the device's values of them.
+    fn follow_removals(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+        let ours = Vec::from_iter(state::details(tx)?.into_iter().map(|detail| detail.field));
+        let former = std::mem::replace(&mut self.ours, ours);
+        if former == self.ours {
+            return Ok(());
+        }
+        for field in former.into_iter().filter(|field| !self.ours.contains(field)) {
+            self.removed.retain(|(other, _)| *other != field);
+            self.theirs.iter_mut().for_each(|(state, _)| state.details.retain(|detail| detail.field != field));
+            self.removed.push((field, tx.wall()));
+        }
+        self.save_shredding(tx, id)
     }
 
     /// Saves a row that has lost values, which then go from the store's old bytes too.
@@ -159,7 +178,8 @@ impl EntryHandler for DeviceEntry {
             (Self::State, None) => return Ok(()),
             (Self::State, Some(payload)) => {
                 let state = DeviceState::decode(payload).ok().filter(DeviceState::is_within_limits);
-                let state = state.ok_or(Misbehaviour::Malformed)?;
+                let mut state = state.ok_or(Misbehaviour::Malformed)?;
+                state.details.retain(|it| row.removed.iter().all(|(field, at)| *field != it.field || *at < it.at));
                 row.requested.retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
                 row.theirs = Some((state, tx.wall()));
                 row.save_shredding(tx, peer.id)?;

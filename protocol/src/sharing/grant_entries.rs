@@ -16,6 +16,7 @@ use crate::{
     step::{
         command::{Direction, Mode, PeerState},
         store::StoreResult,
+        table::Key,
         tx::{StepResult, Tx},
     },
     wire::body::{Cells, Granted, KeysChanged, Purged, Revoked},
@@ -27,7 +28,7 @@ impl EntryHandler for Granted {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
+        Ok((!tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none()).then_some(()))
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {

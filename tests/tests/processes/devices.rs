@@ -35,6 +35,8 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     assert!(desk.tries(&format!("get {CITY}")).is_err(), "nothing is adopted by itself");
     let mut page = enter(&desk);
     assert!(read(&mut page, "/").contains("has newer details") && read(&mut page, "/companies").contains("Lent from"));
+    let said = desk.types(&format!("access {CITY}")).said();
+    assert!(said.contains("laptop also lends your city to shop"), "{said}");
     assert!(!desk.types("companies").good().said().contains("laptop"), "a device is no company");
     assert!(laptop.refused(&format!("grant desk {CITY} --purpose care --yes")).message.contains("your devices"));
 

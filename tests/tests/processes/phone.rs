@@ -166,6 +166,30 @@ fn type_city(phone: &Browser, city: &str) -> String {
     format!("{drawer} .actions button")
 }
 
+/// A script that moves the page's clock ahead. The global `shift` holds the milliseconds.
+fn shifted_clock(days: u32) -> String {
+    format!(
+        "var shift = {days} * 864e5, Real = Date;
+         Date = class extends Real {{
+           constructor(...given) {{ super(...(given.length ? given : [Real.now() + shift])) }}
+           static now() {{ return Real.now() + shift }}
+         }}"
+    )
+}
+
+/// Goes on from the screen with the 24 words, and returns them.
+fn write_down_the_words(phone: &Browser) -> Vec<String> {
+    let words = phone.texts(".words li");
+    phone.look("phone-words");
+    visit(phone, "/words/check");
+    for label in phone.texts("label[for^=w]") {
+        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
+        phone.fill(&format!("#w{number}"), &words[number - 1]);
+    }
+    phone.follow(BUTTON);
+    words
+}
+
 /// Takes back all that the shop has.
 #[track_caller]
 fn take_back(phone: &Browser) {
@@ -258,12 +282,7 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     counter.clock.set("+91d");
     counter.shop.crash();
     assert!(counter.shop.reads(STREET, ANA).is_err());
-    let later = "{ const [Real, shift] = [Date, 91 * 864e5];
-        Date = class extends Real {
-          constructor(...given) { super(...(given.length ? given : [Real.now() + shift])) }
-          static now() { return Real.now() + shift }
-        } }";
-    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": later }));
+    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": shifted_clock(91) }));
     counter.open(&phone);
     counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
 }

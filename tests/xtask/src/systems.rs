@@ -17,20 +17,8 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 12] = [
-    "crypto",
-    "protocol",
-    "formats",
-    "api",
-    "core",
-    "messages",
-    "client",
-    "app",
-    "person",
-    "page",
-    "phone",
-    "phone-reader",
-];
+const PORTABLE: [&str; 11] =
+    ["crypto", "protocol", "formats", "api", "core", "messages", "client", "app", "page", "phone", "phone-reader"];
 /// The portable crates must not depend on these, although some of them compile for WebAssembly.
 const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];
 

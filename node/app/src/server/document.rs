@@ -93,7 +93,9 @@ pub struct Entry {
 
 impl Entry {
     pub(super) fn of<O: Operation>(tag: &'static str, handler: &'static str) -> Self {
-        Self::new(O::ROUTE, tag, handler, [Schemas::of::<O>, Schemas::of::<O::Answer>])
+        // A phone serves no document, so its download leaves out the schemas of answers.
+        let answer = if cfg!(target_arch = "wasm32") { Schemas::of::<Value> } else { Schemas::of::<O::Answer> };
+        Self::new(O::ROUTE, tag, handler, [Schemas::of::<O>, answer])
     }
 
     fn new(route: Route, tag: &'static str, handler: &'static str, schemas: [fn() -> Schemas; 2]) -> Self {

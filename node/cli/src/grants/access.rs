@@ -52,6 +52,7 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
             print(&format!("    {}", translate(msg!(id, grant = &grant.grant))))?;
         }
     }
+    crate::devices::say_also_lent(session, &[path]).await?;
     if all.is_empty() {
         warn_if_unknown(session, path).await;
     }

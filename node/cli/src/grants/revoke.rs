@@ -63,7 +63,9 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         }
         session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
     };
-    say_revoked(&answer)
+    say_revoked(&answer)?;
+    let taken = answer.revoked.iter().flat_map(|one| &one.selectors).map(String::as_str).collect_vec();
+    crate::devices::say_also_lent(session, &taken).await
 }
 
 fn say_revoked(answer: &RevokedJson) -> Done {

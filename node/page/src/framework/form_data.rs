@@ -42,7 +42,11 @@ impl FormData {
         while let Some(field) = form.next_field().await? {
             match field.file_name().filter(|file| !file.is_empty()).map(str::to_owned) {
                 Some(file) => files.push((file, field.bytes().await?)),
-                None => sent.0.push((field.name().unwrap_or_default().to_owned(), field.text().await?)),
+                None => {
+                    // Our pages send UTF-8. `text` would add the tables of all other encodings to a phone's download.
+                    let name = field.name().unwrap_or_default().to_owned();
+                    sent.0.push((name, String::from_utf8_lossy(&field.bytes().await?).into_owned()));
+                }
             }
         }
         Ok((sent, files))

@@ -77,7 +77,11 @@ type Uses = BTreeMap<String, Vec<UsedJson>>;
 pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> Result<Vec<Event>, PageError> {
     let entries = match peer {
         Some(_) => context.latest(peer, 0, LINES).await?,
-        None => context.overview().await?.latest.clone(),
+        None => {
+            let overview = context.overview().await?;
+            let is_of_device = |entry: &EntryJson| overview.companies.get(&entry.peer).is_some_and(|it| it.is_device);
+            overview.latest.iter().filter(|entry| !is_of_device(entry)).cloned().collect()
+        }
     };
     let (mut shown, mut uses) = (Vec::<Event>::new(), Uses::new());
     for mut event in events(&entries) {

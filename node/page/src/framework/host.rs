@@ -5,6 +5,7 @@ use std::{any::Any, io::Cursor};
 use allod_core::{failure::Failure, restore::Opened};
 use allod_messages::Lang;
 use allod_platform::sandbox::Stopped;
+use allod_protocol::model::time::Timestamp;
 use axum::{body::Bytes, http::HeaderMap};
 use futures::future::BoxFuture;
 use maud::Markup;
@@ -59,6 +60,9 @@ pub trait Host: Any + Send + Sync {
 
 /// The part of a phone's app that makes its home, which on a computer is done in a folder.
 pub trait PhoneHost: Sync {
+    /// The time of the last backup that was saved as a file or restored.
+    fn last_copy(&self) -> Option<Timestamp>;
+
     fn browser(&self) -> Browser;
 
     /// Makes a home without a passphrase, and starts its node.

@@ -43,6 +43,8 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
     if context.page.host().is_first_visit() {
         return Ok(go(Url::new("/first").with("text", code)));
     }
+    // A locked app asks for the passphrase now, and then comes back here with the code.
+    context.overview().await?;
     match markets_of(code) {
         Ok(markets) => pairing::markets_question(&context, code, Aim::Company, &texts(&markets)).await,
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
@@ -117,7 +119,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
         context.phone().restore(opened).await.map(|()| at).map_err(why_failed)
     };
     match restoring.await {
-        Ok(at) => context.tell("/companies", recovery::restored(at)),
+        Ok(at) => context.tell("/companies", html! { (recovery::restored(at)) " " (say("phone-restored-open")) }),
         Err::<_, Markup>(why) => context.tell("/first/restore", why),
     }
 }

@@ -54,7 +54,7 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     });
     let has_none = context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
     Ok(html! {
-        @if has_none && !loans.is_empty() {
+        @if has_none && loans.iter().any(|loan| Some(loan.from.0) > context.phone().last_copy()) {
             div.note { (paragraph("phone-no-backup")) (second_action_to(market_backup::HERE, "phone-back-up")) }
         }
         @if let Some(day) = lapses.min() { p #open-by { (msg!("phone-open-by", day)) } }

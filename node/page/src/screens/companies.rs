@@ -66,11 +66,14 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     let peers = views(&context, context.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
+    let elsewhere = crate::devices::loans_elsewhere(&context).await?;
     let title = if !words.is_empty() {
         let count = names.len() + others.found;
         msg!("page-companies-found", count, words = wanted.exact("q"))
     } else if names.is_empty() && others.found > 0 {
         msg!("page-register-count", count = others.found)
+    } else if lent_to == 0 && !elsewhere.0.is_empty() {
+        "devices-page-none-here".into()
     } else {
         msg!("page-companies-title", count = lent_to)
     };
@@ -114,7 +117,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         (others.above_pager)
         (context.pager(names.len().max(others.found)))
         @if known > 0 { (action_to("/connect", "page-connect-title")) }
-        (crate::devices::loans_elsewhere(&context).await?)
+        (elsewhere)
         (others.last)
     })
 }

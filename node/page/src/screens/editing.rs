@@ -58,7 +58,8 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
-    save(&context, &sent.filled(""), &context.query.then()).await
+    let (fields, then) = (sent.filled(""), context.query.then());
+    if fields.is_empty() { Ok(go(then)) } else { save(&context, &fields, &then).await }
 }
 
 /// Returns the schema's field with this label, or else a field name made from the words.
@@ -141,9 +142,11 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
             (term_item("page-remove-gone"))
             (context.section(Section::Removal).await?)
             (crate::market_backup::holding(&context).await)
+            (crate::devices::keeping(&context, path).await?)
             @if context.is_company() { (term_item("page-remove-customers")) }
             @if !holders.is_empty() { (term_item(about_peers("page-remove-told", &holders))) }
         }
+        (crate::devices::also_lent(&context, &[path]).await?)
         (context.confirm("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
     })
 }

@@ -100,7 +100,7 @@ async fn settings(context: PageContext) -> PageResult {
                 (status_row("page-settings-copied", copied, is_old))
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
-            (link_line("/settings/check", "page-settings-check"))
+            (link_line("/settings/check", if context.is_phone() { "phone-check" } else { "page-settings-check" }))
         }
         (context.section(Section::Settings).await?)
         @if !context.is_company() { (crate::devices::setting()) }
@@ -115,7 +115,8 @@ async fn settings(context: PageContext) -> PageResult {
                 @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
                 @if context.can_lock() {
                     @let button = context.post_button("", "second", "/lock", "page-lock-now");
-                    (setting("page-lock", "page-lock-what", button))
+                    @let what = if context.is_phone() { "phone-lock-what" } else { "page-lock-what" };
+                    (setting("page-lock", what, button))
                 }
             }
         }
@@ -139,7 +140,7 @@ async fn settings(context: PageContext) -> PageResult {
             (paragraph("page-copy-what"))
             (context.one_shard_note("page-shards-copy"))
             form method="post" action=(context.to("/settings/copy")) data-download {
-                button.plain { (say("page-copy-do")) }
+                button.plain { (say(if context.is_phone() { "market-backup-file" } else { "page-copy-do" })) }
             }
             (automatic_backups)
             @if !context.is_company() {
@@ -195,8 +196,9 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     // Without the words, a forgotten passphrase would lock her out for good.
     context.hand_over(Handover::NeedsWords("/settings")).await?;
     let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
+    let done = if context.page.host().is_protected() { "page-passphrase-changed" } else { "page-passphrase-is-set" };
     match context.try_call(ChangePassphrase::new().old(sent.secret("old")).next(Secret::new(new))).await {
-        Ok(_) => Ok(context.done("/settings", "page-passphrase-changed")),
+        Ok(_) => Ok(context.done("/settings", done)),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
     }
@@ -224,7 +226,12 @@ async fn check(context: PageContext) -> PageResult {
     let said = |check: &CheckJson| {
         locale().terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
     };
-    let title = if bad == 0 && !gaps.is_empty() { "page-checked-but-gaps" } else { "page-checked-title" };
+    let title = match bad {
+        // A phone checks only its logs.
+        0 if context.is_phone() => "phone-checked",
+        0 if !gaps.is_empty() => "page-checked-but-gaps",
+        _ => "page-checked-title",
+    };
     context.screen(Tab::Settings, "page-place-settings").show(html! {
         (back("/settings", "page-place-settings"))
         div.top data-still { h1 { (msg!(title, count = bad)) } }
@@ -233,7 +240,9 @@ async fn check(context: PageContext) -> PageResult {
                 li { p { b { (said(check)) } } }
             }
             @let count = checks.len() - bad - gaps.len();
-            (status_row(msg!("page-checked-others", count), succeeded("page-checked-well"), false))
+            @if !context.is_phone() {
+                (status_row(msg!("page-checked-others", count), succeeded("page-checked-well"), false))
+            }
         }
         @if !gaps.is_empty() {
             section.part {

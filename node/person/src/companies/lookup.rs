@@ -129,10 +129,7 @@ pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> 
     };
     let by_peer = loans.iter().into_group_map_by(|loan| &loan.peer);
     let requests = requests(api).await?;
-    #[cfg(not(target_arch = "wasm32"))]
     let directory = super::directory_files::load(api).await?;
-    #[cfg(target_arch = "wasm32")]
-    let directory = super::directory::Directory::default();
     let country = sender(api).await?.country;
     let describe = |(entry, found): (&Entry, _)| {
         let loans = entry.peers.iter().filter_map(|peer| by_peer.get(&peer.peer)).flatten();

@@ -42,7 +42,6 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
         ..contract_json(contract)
     };
     let contracts = books.contracts.iter().enumerate().map(marked).collect_vec();
-    #[cfg(not(target_arch = "wasm32"))]
     let contracts = crate::buying::switches::mark_replaced(api, books, contracts).await?;
     Ok((contracts, all.iter().map(described).collect()))
 }

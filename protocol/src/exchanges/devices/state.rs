@@ -76,12 +76,7 @@ impl Coded for Loan {}
 impl DeviceState {
     /// The state of this device.
     pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<Self> {
-        let mut state = Self::default();
-        for field in DETAILS {
-            let Some(present) = record::present(tx, &Detail::path_of(field))? else { continue };
-            let detail = Detail { field: field.to_owned(), value: present.value.to_string(), at: present.at };
-            state.details.extend((detail.value.len() <= DEVICE_DETAIL_MAX_BYTES).then_some(detail));
-        }
+        let mut state = Self { details: details(tx)?, ..Self::default() };
         let mut size_bytes = 0;
         for (holder, grant) in lent(tx)? {
             let (selectors, until) = (grant.selectors_at(&grant.live_selectors()), grant.not_after);
@@ -118,6 +113,17 @@ impl Detail {
     fn path_of(field: &str) -> FieldPath {
         format!("contact/me/{field}").parse().expect("each of `DETAILS` is the name of a field")
     }
+}
+
+/// Our own details.
+pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
+    let mut details = Vec::new();
+    for field in DETAILS {
+        let Some(present) = record::present(tx, &Detail::path_of(field))? else { continue };
+        let detail = Detail { field: field.to_owned(), value: present.value.to_string(), at: present.at };
+        details.extend((detail.value.len() <= DEVICE_DETAIL_MAX_BYTES).then_some(detail));
+    }
+    Ok(details)
 }
 
 /// Our active loans with their holders, newest first. Those to assistants belong to this computer alone.

@@ -61,6 +61,9 @@ impl Task for Tend {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RelationshipId>> {
         let mut ended = Vec::new();
         for (peer, mut row) in DeviceRow::all(tx)? {
+            if peer.state != PeerState::Closed {
+                row.follow_removals(tx, peer.id)?;
+            }
             match row.state(tx, &peer)? {
                 LinkState::Blocked if peer.state != PeerState::Closed => ended.push(peer.id),
                 // By then the leases of a device that is no longer opened have run out.

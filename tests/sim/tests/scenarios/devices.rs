@@ -127,12 +127,17 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
 }
 
 #[test]
-fn a_device_can_neither_borrow_nor_ask() {
+fn a_device_can_neither_borrow_nor_ask_nor_lend() {
     let Homes { mut world, laptop, phone, .. } = linked(3);
     let lend = world.grant_command(laptop, phone, &[CITY], &Terms::default());
     assert!(matches!(world.outcome(laptop, lend), Err(Refusal::LendingToDevice { .. })));
-    Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &super::overstepping::asks_for(1, &[CITY]), None);
-    assert!(world.asks(laptop).is_empty());
+    let mut evil = Evil::takes_over(&mut world, phone, laptop);
+    for body in
+        [super::overstepping::asks_for(1, &[CITY]), Body::Granted(super::overstepping::grants(1, world.wall(phone)))]
+    {
+        evil.tells(&mut world, &body, None);
+    }
+    assert!(world.asks(laptop).is_empty() && world.grants(laptop, Direction::Held).is_empty());
 }
 
 #[test]
@@ -209,5 +214,19 @@ fn a_device_can_offer_only_the_listed_details() {
         let state = DeviceState { details: vec![detail], ..DeviceState::default() }.encode();
         Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &Body::Device(DeviceEntry::State), Some(&state));
         assert_eq!(device(&mut world, laptop).newer.len(), usize::from(is_offered), "{field}");
+    }
+}
+
+#[test]
+fn a_removed_detail_is_not_kept_as_the_other_devices_until_that_changes_it() {
+    let Homes { mut world, laptop, phone, .. } = linked(9);
+    world.set(phone, CITY, "Lyon");
+    tend(&mut world, &[phone, laptop]);
+    world.remove(laptop, CITY);
+    for (path, offered) in [("contact/me/email", vec!["new"]), (CITY, vec!["new", "new"])] {
+        tend(&mut world, &[laptop]);
+        world.set(phone, path, "new");
+        tend(&mut world, &[phone, laptop]);
+        assert_eq!(Vec::from_iter(device(&mut world, laptop).newer.into_iter().map(|(it, _)| it.value)), offered);
     }
 }

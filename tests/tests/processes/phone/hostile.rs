@@ -11,7 +11,7 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
         phone.go("about:blank");
         phone.go(&format!("{}/#{code}", counter.site.url));
     };
-    open("<img src=x onerror=alert(1)>");
+    open(&format!("<img src=x onerror=alert(1)>{}", "é".repeat(70_000)));
     phone.find(".note.bad");
     phone.look("phone-not-a-code");
     open(counter.world.vendor("direct").does("code add")["code"].as_str().unwrap());
@@ -83,4 +83,27 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     ADDRESS.iter().for_each(|(_, value)| phone.awaits(".asked mark", value));
     phone.follow("button.counts");
     counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": shifted_clock(0) }));
+    counter.lend(&phone);
+    jump(&phone, "/words");
+    write_down_the_words(&phone);
+    jump(&phone, "/settings");
+    phone.click("details:has(#p1) summary");
+    ["#p1", "#p2"].iter().for_each(|field| phone.fill(field, "four words of mine"));
+    phone.follow("details:has(#p1) button");
+    for hours in [3, 0] {
+        phone.run(&format!("shift = {hours} * 36e5"));
+        jump(&phone, "/data/contact/me");
+        assert!(!phone.texts("main")[0].contains("Perrache"));
+    }
+    phone.fill("[type=password]", "four words of mine");
+    phone.follow(BUTTON);
+    phone.awaits("main", "Perrache");
 }

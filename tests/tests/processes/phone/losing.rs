@@ -126,15 +126,7 @@ fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
     counter.lend(&phone);
     jump(&phone, "/");
     visit(&phone, "/settings/backup");
-    let words = phone.texts(".words li");
-    phone.look("phone-words");
-    visit(&phone, "/words/check");
-    for label in phone.texts("label[for^=w]") {
-        let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
-        phone.fill(&format!("#w{number}"), &words[number - 1]);
-    }
-    phone.follow(BUTTON);
-    phone.click("input#market0");
+    let words = write_down_the_words(&phone);
     phone.look("phone-backup");
     phone.follow(BUTTON);
     phone.awaits("#said", "has been saved");
@@ -150,6 +142,10 @@ fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
     phone.follow(BUTTON);
     phone.awaits("main", SHOP);
     phone.look("phone-restored");
+    jump(&phone, "/settings");
+    assert!(!phone.texts("main")[0].contains("haven’t backed up"));
+    jump(&phone, "/");
+    phone.awaits("main", "are paused");
     take_back(&phone);
     counter.shop.awaits_refusal(STREET, ANA, "revoked");
 }

@@ -4,17 +4,22 @@ use allod_api::{
     AddRule, DoneJson, Items, KeepRuleLoan, ListRuleCandidates, ListRuleLoans, ListRules, RemoveRule, RuleAction,
     RuleCandidateJson, RuleJson, RuleLoanJson, RuleWaitingJson, Time,
 };
-use allod_app::server::{Api, Reply, Routes, input::read_purpose};
 use allod_protocol::{
     exchanges::{
         rules,
         rules::{Rule, RuleOutcome, View},
     },
     model::{path::Selector, refusal::Refusal},
+    step::command,
 };
-use itertools::Itertools;
 
-use crate::companies::{lookup, stored_record};
+use crate::{
+    peers::petname,
+    server::{
+        Api, Reply, Routes,
+        input::{path, read_purpose},
+    },
+};
 
 pub fn routes() -> Routes {
     routes!("rules", [add_rule, list_rules, remove_rule, rule_candidates, rule_loans, keep_rule_loan])
@@ -43,9 +48,9 @@ fn shown(View { id, rule, name, lends, waiting }: View, outcomes: &[RuleOutcome]
 
 async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
     let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
-    let purposes = purposes.try_collect()?;
+    let purposes = purposes.collect::<Reply<_>>()?;
     let peer = match new.who {
-        Some(name) => Some(lookup::peer(&api, name).await?),
+        Some(name) => Some(petname(&api, name).await?),
         None => None,
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
@@ -62,7 +67,7 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
     }
-    stored_record::remove(&api, &format!("rule/{id}")).await?;
+    api.run(command::Remove { path: path(&format!("rule/{id}"))? }).await?;
     Ok(DoneJson::done())
 }
 
