@@ -41,10 +41,11 @@ impl Visit {
         browser.look("today");
         self.see("/companies", "companies");
         browser.follow("a[href^='/asks/']");
+        // A similar value is only a guess, so it is offered unticked.
+        assert_eq!(browser.run("return document.querySelector('.missing input').value"), "Lyon");
+        assert_eq!(browser.run("return document.querySelector('[value$=city]').checked"), false);
+        browser.click("input[value$=city]");
         browser.look("ask-missing");
-        browser.follow(OPEN_BUTTON);
-        browser.awaits(".asked mark", "Lyon");
-        self.desktop.node.does("remove address/home --yes");
         browser.click("#no summary");
         browser.look("ask-no");
         browser.fill("#why", "No calls.");
