@@ -1,22 +1,27 @@
 //! Joins all catalogues of a language into one file, so that a new one needs no line of code.
 //!
-//! A phone gets a shorter file, without comments, the commands' help, and the catalogues of `OF_COMPUTERS`.
+//! A phone gets a shorter file, without comments, the commands' help and advice, and the catalogues of `OF_COMPUTERS`.
 
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 14] = [
+const OF_COMPUTERS: [&str; 19] = [
+    "buying",
     "buying.page",
     "collect",
     "corrections",
     "gateway",
     "imports",
+    "letters",
+    "limits",
     "mail",
     "mailboxes",
     "market_server",
     "mirror",
+    "moving",
     "offer_file",
     "payments",
+    "review",
     "selling",
     "selling.page",
     "store",
@@ -45,6 +50,7 @@ fn without_help(catalogue: &str) -> String {
         if !line.starts_with([' ', '}', '\n']) {
             is_kept = !line.starts_with('#') && !line.starts_with("help-");
         }
+        is_kept &= !line.trim_start().starts_with(".try =");
         is_kept
     };
     catalogue.split_inclusive('\n').filter(keep).collect()

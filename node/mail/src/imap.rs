@@ -91,6 +91,7 @@ impl Imap {
         self.0.ask("CAPABILITY", RESPONSE_MAX_BYTES, note).await?;
         let offers =
             |word: &str| offered.split(|byte| *byte == b' ').any(|one| one.eq_ignore_ascii_case(word.as_bytes()));
+        self.0.may_identify = offers("ID");
         let outcome = if offers("AUTH=PLAIN") {
             let plain = Zeroizing::new(["", user, &password.0].join("\0"));
             self.0.hand_over("AUTHENTICATE PLAIN", Zeroizing::new(BASE64.encode(plain.as_bytes())).as_bytes()).await
@@ -122,6 +123,17 @@ impl Imap {
 
     /// Opens a folder for reading alone. The calls that take UIDs are about this folder.
     pub async fn examine(&mut self, folder: &str) -> Result<Examined, Error> {
+        match self.examine_once(folder).await {
+            // NetEase opens no folder before the client has named itself (RFC 2971). Other servers are not told.
+            Err(Error::Rejected(_)) if std::mem::take(&mut self.0.may_identify) => {
+                self.0.ask(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {}).await?;
+                self.examine_once(folder).await
+            }
+            outcome => outcome,
+        }
+    }
+
+    async fn examine_once(&mut self, folder: &str) -> Result<Examined, Error> {
         let (mut uid_validity, mut uid_next, mut exists) = (None, None, 0);
         let note = |line: &[u8]| {
             let code = |name| number(after(line, name)?.split(|byte| *byte == b']').next()?);

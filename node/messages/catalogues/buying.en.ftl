@@ -1,15 +1,5 @@
 ## Wishes.
 
-wishes-category-energy = Energy
-wishes-category-phone = Phone and internet
-wishes-category-insurance = Insurance
-wishes-category-bank = Banking
-wishes-category-home = Home
-wishes-category-moving = Moving house
-wishes-category-vehicles = Vehicles
-wishes-category-travel = Travel
-wishes-category-shopping = Shopping
-wishes-category-other = Other
 wishes-state-private = private
 wishes-state-queued = waiting for a market
 wishes-state-published = published
@@ -36,10 +26,6 @@ wishes-market-sees = The market sees your IP address. You could be identified if
 wishes-ask-publish = Publish this quote request?
 wishes-published = Your quote request is at { $markets }. Companies will see it after the market’s next update, and their offers will be held there for you. Allod checks for offers once an hour and whenever you compare them, so one may take an hour to appear on the Today page.
 wishes-queued = Your quote request hasn’t reached a market yet. Allod will keep trying while it’s running.
-wishes-market-of-peer = { $market } was skipped because it’s part of { $peer }’s website, and { $peer } knows you. Any quote request already there will stay, and Allod will collect replies until you close it.
-wishes-market-unreachable = { $market } didn’t respond.
-wishes-market-refused = { $market } refused.
-wishes-market-limit = { $market } refused because one of its limits has been reached.
 wishes-market-partly = Only some of the offers at { $market } could be read.
 wishes-leaves-peer = This will be sent to { $peer } in your name:
 wishes-under = Under these terms:
@@ -165,8 +151,6 @@ node-wishes-bad-category = The categories are energy, phone, insurance, bank, ho
     .try = choose one of these, such as --category energy
 node-wishes-bad-area = Allod needs to know your area: a country such as FR, or a region such as FR-69.
     .try = add --area FR, with your own country
-node-wishes-market-of-peer = Your quote request can’t go to any market: { $market } is part of { $peer }’s website, and { $peer } knows you.
-    .try = add another market: allod market add URL
 node-wishes-refused = Your quote request wasn’t published: { $problem ->
         [limit] { $market } refused it because one of its limits has been reached.
        *[refused] { $market } refused it.

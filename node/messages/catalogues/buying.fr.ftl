@@ -1,15 +1,5 @@
 ## Wishes.
 
-wishes-category-energy = Énergie
-wishes-category-phone = Téléphone et internet
-wishes-category-insurance = Assurance
-wishes-category-bank = Banque
-wishes-category-home = Logement
-wishes-category-moving = Déménagement
-wishes-category-vehicles = Véhicules
-wishes-category-travel = Voyage
-wishes-category-shopping = Achats
-wishes-category-other = Autre
 wishes-state-private = privée
 wishes-state-queued = en attente d’un marché
 wishes-state-published = publiée
@@ -36,10 +26,6 @@ wishes-market-sees = Le marché voit votre adresse IP. Une demande de devis inha
 wishes-ask-publish = Publier cette demande de devis ?
 wishes-published = Votre demande de devis est sur { $markets }. Les entreprises la verront à la prochaine mise à jour du marché, et leurs offres vous y attendront. Allod les relève une fois par heure et quand vous comparez les offres : la page Aujourd’hui peut donc les annoncer une heure plus tard.
 wishes-queued = Aucun marché n’a encore votre demande de devis. Allod réessaie tant qu’il est en marche.
-wishes-market-of-peer = { $market } est écarté : il dépend d’un site appartenant à { $peer }, et { $peer } vous connaît. Une demande de devis qui s’y trouve déjà y reste, et Allod en relève les réponses tant qu’elle n’est pas close.
-wishes-market-unreachable = { $market } n’a pas répondu.
-wishes-market-refused = { $market } a refusé.
-wishes-market-limit = { $market } a refusé, car l’une de ses limites est atteinte.
 wishes-market-partly = Seule une partie des offres sur { $market } a pu être lue.
 wishes-leaves-peer = Ceci part vers { $peer }, en votre nom :
 wishes-under = À ces conditions :
@@ -165,8 +151,6 @@ node-wishes-bad-category = Les catégories sont energy, phone, insurance, bank, 
     .try = nommez-en une, par exemple --category energy
 node-wishes-bad-area = Allod doit connaître votre zone : un pays comme FR, ou un département comme FR-69.
     .try = ajoutez --area FR, avec votre pays
-node-wishes-market-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $market } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
-    .try = ajoutez un autre marché : allod market add URL
 node-wishes-refused = Votre demande de devis n’a pas été publiée : { $problem ->
         [limit] { $market } l’a refusée, car l’une de ses limites est atteinte.
        *[refused] { $market } l’a refusée.

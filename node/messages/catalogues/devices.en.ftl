@@ -1,6 +1,6 @@
 ## Errors.
 
-lending-to-device = { $peer } is one of your devices. It can’t borrow from you or lend for you.
+lending-to-device = { $peer } is one of your devices, and your devices don’t lend to each other.
     .try = allod devices
 not-a-device = That code isn’t from one of your devices, so nothing was linked.
     .try = allod devices add

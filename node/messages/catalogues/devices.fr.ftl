@@ -1,6 +1,6 @@
 ## Erreurs.
 
-lending-to-device = { $peer } est l’un de vos appareils. Il ne peut ni vous emprunter des informations ni en prêter à votre place.
+lending-to-device = { $peer } est l’un de vos appareils, et vos appareils ne se prêtent rien.
     .try = allod devices
 not-a-device = Ce code ne vient pas de l’un de vos appareils. Rien n’a été associé.
     .try = allod devices add

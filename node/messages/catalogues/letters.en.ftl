@@ -71,7 +71,6 @@ letter-over-allod = This only works for letters, and that request was sent throu
 
 ## Before a letter goes out.
 
-letter-too-old = { $peer } uses an older version of Allod that can’t read this request, so here it is as a letter.
 letter-warn-erase = Your account with { $peer } may stop working. Your order history, points and anything you stored there may be lost for good. If you want a copy, ask for it first. This doesn’t cancel a contract.
 letter-warn-cancel = Your service from { $peer } stops on the last day of the contract, and you pay until then. There may be a fee for leaving early. For energy, insurance or a phone number, arrange your next contract first.
 letter-warn-tenancy = You must move out by the last day, and you pay rent until then. If other people signed the tenancy agreement too, this notice may not be enough to end it.
@@ -284,21 +283,6 @@ help-rights-resume-on = The date you replied [default: today]
 
 ## The page.
 
-letter-company = Company name
-letter-company-hint = Any company. It doesn’t need to use Allod.
-letter-hint-access = Including where you got it and who else has it.
-letter-hint-rectify = For example, an old address or a wrong name. Give the correct details below.
-letter-hint-erase = Your account there may stop working for good. The company may keep what it has to by law, such as bills.
-letter-hint-object = You don’t need a reason to stop ads. For any other use, say which one and why below.
-letter-hint-restrict = While you settle a disagreement. Say why below.
-letter-hint-port = As a file that another company can read.
-letter-hint-review = For example, a loan refused by a computer. Say which decision below.
-letter-hint-undo = In Europe you have 14 days for most online purchases. Say what you bought and when below.
-letter-or-contract = Or is it about a contract?
-letter-own-words = In your own words
-letter-own-words-hint = The company will see this exactly as you write it.
-letter-direct = { $peer } uses Allod. It gets the sentence you chose and your own words, and nothing else.
-letter-send-details = Choose up-to-date details to send to { $peer }
 letter-where = For the letter
 letter-their-email = The company’s email address
 letter-their-email-hint = It’s often on the privacy page of its website.
@@ -306,7 +290,6 @@ letter-their-address = Or its postal address
 letter-your-name = Your full name
 letter-where-you-live = The law where you live
 letter-language = Language of the letter
-letter-show = Show me the letter
 letter-title-request = Your letter to { $peer }
 letter-title-reminder = Your reminder to { $peer }
 letter-title-escalation = Your complaint to { $peer }
@@ -396,10 +379,8 @@ letter-if-resumed-hint = The clock resumes from that date.
 letter-if-withdrawn = I no longer need this
 letter-if-withdrawn-hint = Allod stops counting the days. { $peer } won’t be told, and may still do what your letter asks.
 letter-close = Close the request
-letter-list-closed = Replied to or closed
 letter-move-day = Your moving date
 letter-move-subject = Update my address
-letter-move-tell = Tell { $peer } about your move
 letter-move-role-bank = Your bank and lenders
 letter-move-needs-bank = They need the date, and often proof of your new address.
 letter-move-role-employer = Your employer

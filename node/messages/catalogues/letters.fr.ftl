@@ -71,7 +71,6 @@ letter-over-allod = Cela ne vaut que pour les lettres, et cette demande est pass
 
 ## Avant l’envoi.
 
-letter-too-old = { $peer } utilise une ancienne version d’Allod qui ne lit pas cette demande. La voici sous forme de lettre.
 letter-warn-erase = Votre compte chez { $peer } peut cesser de fonctionner. Votre historique, vos points et ce que vous y gardez peuvent être perdus pour de bon. Si vous voulez une copie, demandez-la d’abord. Cela ne résilie aucun contrat.
 letter-warn-cancel = Le service s’arrête au dernier jour du contrat avec { $peer }, et vous payez jusque-là. Partir avant terme peut entraîner des frais. Pour l’énergie, une assurance ou un numéro de téléphone, souscrivez d’abord ailleurs.
 letter-warn-tenancy = Le logement doit être libéré au dernier jour, et le loyer est dû jusque-là. Si le bail a d’autres signataires, ce congé ne suffit peut-être pas à y mettre fin.
@@ -284,21 +283,6 @@ help-rights-resume-on = Le jour de votre réponse [sinon aujourd’hui]
 
 ## La page.
 
-letter-company = Le nom de l’entreprise
-letter-company-hint = N’importe laquelle, même sans Allod.
-letter-hint-access = D’où cela vient, et qui d’autre l’a.
-letter-hint-rectify = Une ancienne adresse ou un nom mal écrit, par exemple. Dites plus bas ce qui est exact.
-letter-hint-erase = Votre compte peut cesser de fonctionner, pour de bon. L’entreprise peut garder ce que la loi lui impose de garder, comme les factures.
-letter-hint-object = Pour la publicité, aucun motif n’est nécessaire. Pour un autre usage, dites plus bas lequel et pourquoi.
-letter-hint-restrict = Le temps de régler un désaccord. Dites plus bas lequel.
-letter-hint-port = Dans un fichier qu’une autre entreprise peut lire.
-letter-hint-review = Un crédit refusé par un ordinateur, par exemple. Dites plus bas de quelle décision il s’agit.
-letter-hint-undo = En Europe, vous avez 14 jours pour la plupart des achats en ligne. Dites plus bas ce que vous avez acheté, et quand.
-letter-or-contract = Ou s’agit-il d’un contrat ?
-letter-own-words = Avec vos mots
-letter-own-words-hint = L’entreprise le lira tel quel.
-letter-direct = { $peer } utilise Allod et recevra la phrase choisie et vos mots, rien d’autre.
-letter-send-details = Choisir des coordonnées à jour à envoyer à { $peer }
 letter-where = Pour la lettre
 letter-their-email = L’adresse e-mail de l’entreprise
 letter-their-email-hint = Elle figure souvent sur la page de son site consacrée aux données personnelles.
@@ -306,7 +290,6 @@ letter-their-address = Ou son adresse postale
 letter-your-name = Vos prénom et nom
 letter-where-you-live = Le droit du lieu où vous vivez
 letter-language = La langue de la lettre
-letter-show = Voir la lettre
 letter-title-request = Votre lettre à { $peer }
 letter-title-reminder = Votre relance à { $peer }
 letter-title-escalation = Votre plainte adressée à { $peer }
@@ -396,10 +379,8 @@ letter-if-resumed-hint = Le délai reprend à partir de ce jour.
 letter-if-withdrawn = Je n’en ai plus besoin
 letter-if-withdrawn-hint = Allod cesse de compter les jours. { $peer } n’en saura rien et peut encore faire ce que votre lettre demande.
 letter-close = Clore la demande
-letter-list-closed = Traitées ou closes
 letter-move-day = La date de votre déménagement
 letter-move-subject = Notez ma nouvelle adresse
-letter-move-tell = Annoncer votre déménagement à { $peer }
 letter-move-role-bank = Votre banque et vos crédits
 letter-move-needs-bank = Il leur faut la date, et souvent un justificatif de domicile.
 letter-move-role-employer = Votre employeur

@@ -143,3 +143,22 @@ help-market-add-proxy = Contact it only through this proxy, such as Tor’s sock
 help-market-remove = Stops using a market
 help-market-remove-url = An address listed by allod markets
 help-markets = Lists your markets and whether they’re responding
+
+## What is sold at a market, and why one fails.
+
+wishes-category-energy = Energy
+wishes-category-phone = Phone and internet
+wishes-category-insurance = Insurance
+wishes-category-bank = Banking
+wishes-category-home = Home
+wishes-category-moving = Moving house
+wishes-category-vehicles = Vehicles
+wishes-category-travel = Travel
+wishes-category-shopping = Shopping
+wishes-category-other = Other
+wishes-market-of-peer = { $market } was skipped because it’s part of { $peer }’s website, and { $peer } knows you. Any quote request already there will stay, and Allod will collect replies until you close it.
+wishes-market-unreachable = { $market } didn’t respond.
+wishes-market-refused = { $market } refused.
+wishes-market-limit = { $market } refused because one of its limits has been reached.
+node-wishes-market-of-peer = Your quote request can’t go to any market: { $market } is part of { $peer }’s website, and { $peer } knows you.
+    .try = add another market: allod market add URL

@@ -143,3 +143,22 @@ help-market-add-proxy = Ne le contacter que par ce proxy, par exemple socks5://1
 help-market-remove = Cesse d’utiliser un marché
 help-market-remove-url = Une adresse qu’affiche allod markets
 help-markets = Liste vos marchés, et indique s’ils répondent
+
+## Ce qui se vend sur un marché, et ses pannes.
+
+wishes-category-energy = Énergie
+wishes-category-phone = Téléphone et internet
+wishes-category-insurance = Assurance
+wishes-category-bank = Banque
+wishes-category-home = Logement
+wishes-category-moving = Déménagement
+wishes-category-vehicles = Véhicules
+wishes-category-travel = Voyage
+wishes-category-shopping = Achats
+wishes-category-other = Autre
+wishes-market-of-peer = { $market } est écarté : il dépend d’un site appartenant à { $peer }, et { $peer } vous connaît. Une demande de devis qui s’y trouve déjà y reste, et Allod en relève les réponses tant qu’elle n’est pas close.
+wishes-market-unreachable = { $market } n’a pas répondu.
+wishes-market-refused = { $market } a refusé.
+wishes-market-limit = { $market } a refusé, car l’une de ses limites est atteinte.
+node-wishes-market-of-peer = Aucun marché ne peut recevoir votre demande de devis : { $market } dépend d’un site appartenant à { $peer }, et { $peer } vous connaît.
+    .try = ajoutez un autre marché : allod market add URL

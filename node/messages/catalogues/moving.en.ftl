@@ -1,6 +1,5 @@
 ## Moving house: where the move stands.
 
-moving-title = Moving house
 moving-title-waiting = You’re moving on { $date }
 moving-title-held = Your move is on hold
 moving-title-moved = Your address has changed

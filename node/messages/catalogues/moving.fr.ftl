@@ -1,6 +1,5 @@
 ## Moving house: where the move stands.
 
-moving-title = Déménagement
 moving-title-waiting = Vous déménagez le { $date }
 moving-title-held = Votre déménagement est en attente
 moving-title-moved = Votre adresse a changé

@@ -379,3 +379,26 @@ page-request-last-day = { $day }: last day to reply
 page-request-withdraw = I no longer need this
 page-request-withdraw-what = { $peer } won’t have to reply. If you ask again, the month starts again.
 page-request-withdraw-do = Withdraw the request
+
+## The screens that requests share with letters.
+
+letter-too-old = { $peer } uses an older version of Allod that can’t read this request, so here it is as a letter.
+letter-company = Company name
+letter-company-hint = Any company. It doesn’t need to use Allod.
+letter-hint-access = Including where you got it and who else has it.
+letter-hint-rectify = For example, an old address or a wrong name. Give the correct details below.
+letter-hint-erase = Your account there may stop working for good. The company may keep what it has to by law, such as bills.
+letter-hint-object = You don’t need a reason to stop ads. For any other use, say which one and why below.
+letter-hint-restrict = While you settle a disagreement. Say why below.
+letter-hint-port = As a file that another company can read.
+letter-hint-review = For example, a loan refused by a computer. Say which decision below.
+letter-hint-undo = In Europe you have 14 days for most online purchases. Say what you bought and when below.
+letter-or-contract = Or is it about a contract?
+letter-own-words = In your own words
+letter-own-words-hint = The company will see this exactly as you write it.
+letter-direct = { $peer } uses Allod. It gets the sentence you chose and your own words, and nothing else.
+letter-send-details = Choose up-to-date details to send to { $peer }
+letter-show = Show me the letter
+letter-list-closed = Replied to or closed
+letter-move-tell = Tell { $peer } about your move
+moving-title = Moving house

@@ -379,3 +379,26 @@ page-request-last-day = { $day } : dernier jour pour répondre
 page-request-withdraw = Je n’en ai plus besoin
 page-request-withdraw-what = { $peer } n’aura plus à répondre. Si vous redemandez, un nouveau délai d’un mois commence.
 page-request-withdraw-do = Retirer la demande
+
+## Les écrans communs aux demandes et aux lettres.
+
+letter-too-old = { $peer } utilise une ancienne version d’Allod qui ne lit pas cette demande. La voici sous forme de lettre.
+letter-company = Le nom de l’entreprise
+letter-company-hint = N’importe laquelle, même sans Allod.
+letter-hint-access = D’où cela vient, et qui d’autre l’a.
+letter-hint-rectify = Une ancienne adresse ou un nom mal écrit, par exemple. Dites plus bas ce qui est exact.
+letter-hint-erase = Votre compte peut cesser de fonctionner, pour de bon. L’entreprise peut garder ce que la loi lui impose de garder, comme les factures.
+letter-hint-object = Pour la publicité, aucun motif n’est nécessaire. Pour un autre usage, dites plus bas lequel et pourquoi.
+letter-hint-restrict = Le temps de régler un désaccord. Dites plus bas lequel.
+letter-hint-port = Dans un fichier qu’une autre entreprise peut lire.
+letter-hint-review = Un crédit refusé par un ordinateur, par exemple. Dites plus bas de quelle décision il s’agit.
+letter-hint-undo = En Europe, vous avez 14 jours pour la plupart des achats en ligne. Dites plus bas ce que vous avez acheté, et quand.
+letter-or-contract = Ou s’agit-il d’un contrat ?
+letter-own-words = Avec vos mots
+letter-own-words-hint = L’entreprise le lira tel quel.
+letter-direct = { $peer } utilise Allod et recevra la phrase choisie et vos mots, rien d’autre.
+letter-send-details = Choisir des coordonnées à jour à envoyer à { $peer }
+letter-show = Voir la lettre
+letter-list-closed = Traitées ou closes
+letter-move-tell = Annoncer votre déménagement à { $peer }
+moving-title = Déménagement

@@ -168,6 +168,7 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
         |path: &std::path::Path| path.file_stem().is_some_and(|it| it == "computer" || it == "server");
     let named = ids_named(&["page", "phone"], is_of_computers);
     for source in Lang::ALL.map(phones_source) {
+        assert!(fluent::FluentResource::try_new(source.to_owned()).is_ok());
         let has = BTreeSet::from_iter(source.lines().filter_map(|line| Some(line.split_once(" =")?.0)));
         let quoted = source.split("{ ").filter_map(|rest| Some(rest.split_once(" }")?.0));
         let wanted = named.iter().map(String::as_str).chain(quoted.filter(|id| Messages::of(Lang::English).has(id)));

@@ -107,7 +107,7 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 // A reason must not be able to end its own quotation.
                 @let reason = ask.reason.as_text().replace(['“', '”', '«', '»', '"'], "'");
-                @if !reason.is_empty() { " " (msg!("page-ask-reason", reason)) }
+                @if !reason.is_empty() { " " (msg!("page-ask-reason", reason = &reason)) }
             }
             p.soft { (identity(&view)) " " (msg!(how_connected, day = locale().day(&view.since))) }
         }

@@ -106,9 +106,14 @@ fn loans(device: &DeviceJson) -> Markup {
     }
 }
 
+/// The devices, for a screen that a company has too. It has none, and its screen may be another shard's.
+async fn own(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
+    if context.is_company() { Ok(Vec::new()) } else { context.items(ListDevices::new()).await }
+}
+
 /// The part of Companies with the loans that linked devices have made.
 pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError> {
-    let devices = context.items(ListDevices::new()).await?;
+    let devices = own(context).await?;
     Ok(html! {
         @for device in devices.iter().filter(|device| device.state == LinkState::Linked && !device.loans.is_empty()) {
             section.part { h2 { (say_about("devices-page-lent-from", &device.device)) } (loans(device)) }
@@ -118,7 +123,7 @@ pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError>
 
 /// Names the loans of the same things that other devices have made, which nothing done here ends.
 pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, PageError> {
-    let devices = context.items(ListDevices::new()).await?;
+    let devices = own(context).await?;
     Ok(html! {
         @for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
             @for loan in device.loans.iter().filter(|loan| !loan.covering(paths).is_empty()) {
@@ -131,7 +136,7 @@ pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, 
 
 /// Says that a removal of one of the person's details does not reach her other devices.
 pub async fn keeping(context: &PageContext, path: &str) -> Result<Markup, PageError> {
-    let is_kept = path.starts_with(ME) && !context.items(ListDevices::new()).await?.is_empty();
+    let is_kept = path.starts_with(ME) && !own(context).await?.is_empty();
     Ok(html! { @if is_kept { (term_item("devices-page-keeps")) } })
 }
 

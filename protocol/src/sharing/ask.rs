@@ -210,6 +210,9 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 
 /// Sends a checked ask to one peer.
 pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> StepResult<(Ask, u64)> {
+    if tx.has(&Key::device(relationship.id))? {
+        return Err(Refusal::LendingToDevice { peer: relationship.petname.clone() }.into());
+    }
     if count_open(tx, relationship.id, AskDirection::Out)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }

@@ -626,8 +626,9 @@ impl Actors<'_> {
             return;
         }
         for (node, id, peer) in [(inviter, invited, scanner), (scanner, view.id, inviter)] {
-            if let Some(known) = self.world.known(node, peer).filter(|_| are_devices) {
-                self.command(node, Mark(known.petname));
+            let mark = self.world.known(node, peer).map(|known| Mark(known.petname));
+            if are_devices && !mark.is_some_and(|mark| matches!(self.command(node, mark).answer, Some(Ok(_)))) {
+                return;
             }
             self.command(node, command::Confirm { id, words: WordsAre::TheSame });
         }

@@ -59,9 +59,9 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let link = format!("https://app.example/get#{}", code["code"].as_str().unwrap());
     shop.crash();
     let said = shop.types(&format!("code --png {picture}")).good().said();
-    assert!(said.contains(&link) && said.contains("phones won’t be able"), "{said}");
+    assert!(said.contains(&link) && said.contains("Phones can’t use"), "{said}");
     let sheet = read(&mut enter(&shop), &format!("/code/{}", code["id"].as_str().unwrap()));
-    assert!(sheet.contains("Get it at app.example/get") && sheet.contains("phones won’t be able"), "{sheet}");
+    assert!(sheet.contains("Get it at app.example/get") && sheet.contains("Phones can’t use"), "{sheet}");
     ana.does(&format!("accept --image {picture} --yes"));
 
     let mut inviting = shop.begins("invite --app app.example --yes --json");
@@ -77,7 +77,7 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
     let mut market = world.nowhere("market").begins(&format!("{serve} 4"));
     market.next_json();
     shop.does(&format!("market add http://{address} --yes"));
-    assert!(!shop.types("code add").good().said().contains("phones"));
+    assert!(!shop.types("code add").good().said().contains("Phones"));
     until("the shop has stored the limit", 60, || {
         shop.stop();
         let stored = raw_store::open(&shop, Engine::Sled).get(Key::meta("boxes-a-day").as_bytes()).unwrap();

@@ -39,6 +39,7 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     assert!(said.contains("laptop also lends your city to shop"), "{said}");
     assert!(!desk.types("companies").good().said().contains("laptop"), "a device is no company");
     assert!(laptop.refused(&format!("grant desk {CITY} --purpose care --yes")).message.contains("your devices"));
+    assert!(desk.refused(&format!("ask laptop {CITY} --purpose care")).message.contains("your devices"));
 
     laptop.stop();
     let said = desk.types(&format!("devices revoke {}", loan.as_str().unwrap())).good().said();

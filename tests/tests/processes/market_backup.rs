@@ -58,7 +58,7 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
     let mut again = world.nowhere("again");
     restore(&again, &url, &ana.phrase).good();
     again.start();
-    assert!(again.get(CITY)["value"] == "Valparaiso" && again.tries("get contact/me/phone").is_err());
+    assert!(again.get(CITY) == "Valparaiso" && again.tries("get contact/me/phone").is_err());
     awaits_state(&again, "restored");
     again.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "revoked");

@@ -203,7 +203,9 @@ impl<'l> Property<'l> {
         if self.value.trim().ends_with('Z') {
             return Some(TimeZone::UTC);
         }
-        crate::time_text::zone(&self.zone()?.parse::<Tz>().ok()?.name()?)
+        // Our own database also knows a name in other capitals.
+        let name = self.zone()?;
+        crate::time_text::zone(&name.parse::<Tz>().ok().and_then(|zone| zone.name()).unwrap_or(name.into()))
     }
 
     fn moment(&self, zones: &Zones) -> Option<Moment> {

@@ -209,10 +209,23 @@ impl Category {
     }
 }
 
-/// Whether a file begins like a PDF. Some web servers put a byte order mark or an empty line in front.
+/// Whether a file is a PDF.
 #[must_use]
 pub fn is_pdf(bytes: &[u8]) -> bool {
-    bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes).trim_ascii_start().starts_with(b"%PDF")
+    pdf_within(bytes).is_some()
+}
+
+/// A file from its PDF header on. Some web servers put a byte order mark or an empty line in front.
+///
+/// Viewers allow any bytes there, up to 1,024. Such a file must also end as a PDF, so that an archive or a mail that
+/// holds one is not taken for it.
+fn pdf_within(bytes: &[u8]) -> Option<&[u8]> {
+    let trimmed = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes).trim_ascii_start();
+    if trimmed.starts_with(b"%PDF") {
+        return Some(trimmed);
+    }
+    let start = memchr::memmem::find(&bytes[..bytes.len().min(1_024)], b"%PDF-")?;
+    bytes.trim_ascii_end().ends_with(b"%%EOF").then(|| &bytes[start..])
 }
 
 /// Imports a paper in this process.
@@ -238,7 +251,7 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
 
 /// Calls `found` each time that more of the file is known.
 fn parse(bytes: &[u8], found: &mut dyn FnMut(Format, Reading)) {
-    if is_pdf(bytes) {
+    if let Some(bytes) = pdf_within(bytes) {
         pdf::read(bytes, &mut |reading| found(Format::Pdf, reading.checked()));
     } else if let Some((format, reading)) = invoice::read(bytes) {
         found(format, reading.checked());

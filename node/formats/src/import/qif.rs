@@ -131,7 +131,9 @@ impl<'t> Payment<'t> {
 
     /// The date in normal form, so that `1/ 1' 5` becomes `1/01/05`.
     fn day(&self) -> String {
-        self.part("D").unwrap_or_default().replace('\'', "/").replace("/ ", "/0")
+        let day = self.part("D").unwrap_or_default();
+        let separator = day.matches(['/', '.', '-']).next().unwrap_or("/");
+        day.replace('\'', separator).replace(&format!("{separator} "), &format!("{separator}0"))
     }
 
     /// Splits two payments between which the `^` is missing. Returns the first, and becomes the second.

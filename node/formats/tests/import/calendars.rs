@@ -117,3 +117,9 @@ fn the_newer_version_of_a_card_wins_in_any_order() {
         ["Ana", "Bo", "Cy", "Di"].iter().zip(1..).map(|(name, day)| format!("UID:0|FN:{name} Berg|REV:2026010{day}"));
     assert_eq!(cards(&family.collect::<Vec<_>>().iter().map(String::as_str).collect::<Vec<_>>()).records.len(), 4);
 }
+
+#[test]
+fn a_zone_is_known_in_any_capitals() {
+    let event = calendar(&["SUMMARY:Dentist|DTSTART;TZID=america/NEW_york:20260105T090000"], "");
+    assert_eq!(rows(&event, "from"), ["2026-01-05T14:00:00Z"]);
+}

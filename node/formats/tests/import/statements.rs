@@ -193,3 +193,18 @@ fn a_reading_counts_for_the_step_of_its_meter() {
         assert_eq!(rows(&day, "amount").join(" "), expected, "{times}");
     }
 }
+
+#[test]
+fn an_apostrophe_before_the_year_of_a_qif_date_stands_for_any_separator() {
+    for day in ["27.04'2025", "27-04'25", "4/27'25", "27. 4'25"] {
+        let file = crate::exports::read(format!("!Type:Bank\nD{day}\nT-3.50\nPBakery\n^\n"));
+        assert_eq!(crate::exports::rows(&file, "date"), ["2025-04-27"], "{day}");
+    }
+}
+
+#[test]
+fn a_pdf_may_follow_a_few_other_bytes_but_a_file_that_only_holds_one_is_none() {
+    use allod_formats::import::paper::is_pdf;
+    assert!(is_pdf(b"\x00\x01 header %PDF-1.4\n%%EOF\r\n"));
+    assert!(!is_pdf(b"PK\x03\x04 a.pdf%PDF-1.4\n%%EOF\nPK\x05\x06") && !is_pdf(b"date,note\n1,%PDF-1.4\n"));
+}

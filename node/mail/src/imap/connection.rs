@@ -25,12 +25,22 @@ pub struct Connection<S> {
     has_skipped: bool,
     /// A command broke off or was cancelled, so the next bytes could be the middle of a mail.
     is_spent: bool,
+    /// The server offers the command `ID`, and has not had it.
+    pub may_identify: bool,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
     pub fn new(stream: S) -> Self {
         let (stream, most) = (BufReader::with_capacity(64 << 10, stream), RESPONSE_MAX_BYTES);
-        Self { stream, tag: 0, command_max_bytes: most, left_bytes: most, has_skipped: false, is_spent: false }
+        Self {
+            stream,
+            tag: 0,
+            command_max_bytes: most,
+            left_bytes: most,
+            has_skipped: false,
+            is_spent: false,
+            may_identify: false,
+        }
     }
 
     pub fn allow_large_answers(&mut self) {

@@ -33,8 +33,20 @@ const ROLES: [(Role, &str, &str); 7] = [
         "\\Sent",
         "sent|sent items|sent messages|sent mail|envoyés|éléments envoyés|messages envoyés|gesendet",
     ),
-    (Role::Junk, "\\Junk", "junk|spam|junk e-mail|junk email|bulk|quarantaine|indésirables|courrier indésirable"),
-    (Role::Trash, "\\Trash", "trash|deleted items|deleted messages|corbeille|éléments supprimés|papierkorb"),
+    (
+        Role::Junk,
+        "\\Junk",
+        "junk|spam|junk e mail|junk email|junk mail|bulk|bulk mail|quarantaine|indésirables|courrier indésirable|pourriel|\
+         pourriels|spamverdacht|unerwünscht|correo no deseado|posta indesiderata|ongewenste e mail|lixo eletrônico|\
+         lixo eletrónico|skräppost|wiadomości śmieci|спам|迷惑メール|垃圾邮件",
+    ),
+    (
+        Role::Trash,
+        "\\Trash",
+        "trash|bin|deleted|deleted items|deleted messages|corbeille|éléments supprimés|papierkorb|gelöscht|\
+         gelöschte elemente|gelöschte objekte|papelera|elementos eliminados|cestino|posta eliminata|prullenbak|\
+         verwijderde items|lixeira|itens excluídos|papperskorg|kosz|корзина|ゴミ箱|已删除",
+    ),
     (Role::Drafts, "\\Drafts", "drafts|draft|brouillons|entwürfe"),
     (Role::All, "\\All", ""),
     (Role::Virtual, "\\Flagged", ""),
@@ -45,7 +57,7 @@ impl Role {
     /// The role that a folder of this name usually has.
     #[must_use]
     pub fn usual_for(name: &str) -> Self {
-        let name = Folder { name: name.to_owned(), role: Self::Other }.shown().to_lowercase();
+        let name = Folder { name: name.to_owned(), role: Self::Other }.shown().to_lowercase().replace(['-', '_'], " ");
         let name = ["inbox.", "inbox/"].iter().find_map(|parent| name.strip_prefix(parent)).unwrap_or(&name);
         let found = ROLES.iter().find(|(_, _, names)| names.split_terminator('|').any(|usual| usual == name));
         found.map_or(Self::Other, |(role, ..)| *role)
@@ -113,5 +125,13 @@ mod tests {
         let folders = with_roles(lines.iter().filter_map(|line| listed(line.as_bytes())).collect());
         let found: Vec<_> = folders.iter().map(|folder| format!("{} {:?}", folder.shown(), folder.role)).collect();
         assert_eq!(found, ["inbox Inbox", "Envoyés Sent", "Sent Other", "INBOX.Indésirables Junk", "R&D \"x\" Other"]);
+    }
+
+    #[test]
+    fn junk_and_trash_are_known_in_the_usual_languages_and_spellings() {
+        for name in ["Junk-E-Mail", "INBOX/Junk E-mail", "Correo_no_deseado", "&V4NXPpCuTvY-"] {
+            assert_eq!(Role::usual_for(name), Role::Junk, "{name}");
+        }
+        assert_eq!(["Gel&APY-schte Elemente", "Junk shop"].map(Role::usual_for), [Role::Trash, Role::Other]);
     }
 }

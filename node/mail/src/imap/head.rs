@@ -13,7 +13,7 @@ pub struct Head {
     pub size: u32,
     /// All header lines, cut at 64 KiB. A stranger wrote them.
     pub header: Vec<u8>,
-    /// The parts that have content, without those inside attached mails. It is empty if the structure is unreadable.
+    /// The parts that have content, also inside attached mails. It is empty if the structure is unreadable.
     pub parts: Vec<Part>,
 }
 
@@ -28,6 +28,8 @@ pub struct Part {
     pub encoding: Encoding,
     /// Its size with that encoding.
     pub size: u32,
+    /// Whether it is inside an attached mail, which anybody may have written.
+    pub is_enclosed: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,8 +60,17 @@ impl Head {
 /// A multipart begins with its children. The depth is bounded by that of the values.
 fn gather(body: &[Value<'_>], section: &str, parts: &mut Vec<Part>) {
     if body.first().and_then(Value::list).is_none() {
-        let part = Part::read(body, if section.is_empty() { "1" } else { section });
-        return parts.extend(part.filter(|_| parts.len() < PARTS_MAX));
+        let section = if section.is_empty() { "1" } else { section };
+        // An attached mail has its own structure after its envelope.
+        if let [kind, subtype, _, _, _, _, _, _, Value::List(inner), ..] = body
+            && kind.is("message")
+            && subtype.is("rfc822")
+        {
+            let (first, is_multipart) = (parts.len(), inner.first().and_then(Value::list).is_some());
+            gather(inner, &if is_multipart { section.to_owned() } else { format!("{section}.1") }, parts);
+            return parts[first..].iter_mut().for_each(|part| part.is_enclosed = true);
+        }
+        return parts.extend(Part::read(body, section).filter(|_| parts.len() < PARTS_MAX));
     }
     for (child, place) in body.iter().map_while(Value::list).zip(1..) {
         gather(child, format!("{section}.{place}").trim_start_matches('.'), parts);
@@ -81,6 +92,7 @@ impl Part {
             name: of_disposition.or_else(|| parameter(parameters.list()?, "name")),
             encoding: known.iter().find(|(word, _)| encoding.is(word)).map_or(Encoding::Identity, |(_, it)| *it),
             size: number(size.bytes()?)?,
+            is_enclosed: false,
         })
     }
 }
@@ -124,18 +136,29 @@ impl Encoding {
     }
 
     #[must_use]
-    pub fn decode(self, mut bytes: Vec<u8>) -> Option<Vec<u8>> {
+    pub fn decode(self, bytes: Vec<u8>) -> Option<Vec<u8>> {
         match self {
             Self::Identity => Some(bytes),
             Self::QuotedPrintable => Some(unescaped(&bytes, b'=')),
-            Self::Base64 => {
-                // RFC 2045 has all other characters ignored, and lets the data end at the padding.
-                bytes.truncate(bytes.iter().position(|byte| *byte == b'=').unwrap_or(bytes.len()));
-                bytes.retain(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/'));
-                BASE64_NOPAD.decode(&bytes).ok()
-            }
+            Self::Base64 => from_base64(&bytes),
         }
     }
+}
+
+/// RFC 2045 has all other characters ignored, and lets the data end at the padding. But some senders pad each piece of a
+/// file, so what follows counts as long as it is nothing but whole base64.
+fn from_base64(encoded: &[u8]) -> Option<Vec<u8>> {
+    let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');
+    let digits = |piece: &[u8]| Vec::from_iter(piece.iter().copied().filter(is_digit));
+    let mut pieces = encoded.split(|byte| *byte == b'=').peekable();
+    let mut decoded = BASE64_NOPAD.decode(&digits(pieces.next()?)).ok()?;
+    while let Some(piece) = pieces.next_if(|piece| piece.iter().all(|byte| is_digit(byte) || b"\r\n".contains(byte))) {
+        let digits = digits(piece);
+        let is_whole = pieces.peek().is_some() || digits.len() % 4 == 0;
+        let Some(more) = BASE64_NOPAD.decode(&digits).ok().filter(|_| is_whole) else { break };
+        decoded.extend(more);
+    }
+    Some(decoded)
 }
 
 /// Replaces each `sign` and its two hexadecimal digits by their byte. A sign at the end of a line joins it to the next.
@@ -184,5 +207,18 @@ mod tests {
         assert_eq!(parts, expected);
         assert_eq!(Encoding::QuotedPrintable.decode(b"a=3Db=\r\nc=zz=".to_vec()).unwrap(), b"a=bc=zz=");
         assert_eq!(Encoding::Base64.decode(b"JVBE\r\nRg==\r\nfooter".to_vec()).unwrap(), b"%PDF");
+        assert_eq!(Encoding::Base64.decode(b"JQ==\r\nUEQ=Ri0x\r\n".to_vec()).unwrap(), b"%PDF-1");
+    }
+
+    #[test]
+    fn the_files_of_attached_mails_are_found_and_marked() {
+        let (text, pdf) =
+            (r#"("text" "plain" NIL NIL NIL NIL 5 1)"#, r#"("application" "pdf" NIL NIL NIL "base64" 8)"#);
+        let attached = |body: &str| format!(r#"("MESSAGE" "RFC822" NIL NIL NIL NIL 90 (NIL NIL) {body} 9)"#);
+        let structure = [pdf, &attached(&format!(r#"({text}{pdf} "mixed")"#)), &attached(pdf)].concat();
+        let response = format!(r#"1 FETCH (UID 1 BODYSTRUCTURE ({structure} "mixed") BODY[HEADER] "")"#);
+        let parts = Head::read(response.as_bytes()).unwrap().parts;
+        let found = Vec::from_iter(parts.iter().map(|part| (&*part.section, part.is_enclosed)));
+        assert_eq!(found, [("1", false), ("2.1", true), ("2.2", true), ("3.1", true)]);
     }
 }

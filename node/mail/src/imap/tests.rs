@@ -115,9 +115,25 @@ async fn only_what_was_asked_for_comes_back_and_a_name_adds_no_command() {
     assert!(matches!(imap.examine("x\"\r\na9 DELETE INBOX").await, Err(Error::Rejected(_))));
     assert_eq!(imap.uids_after(7).await, Ok(Vec::new()));
     assert_eq!((imap.mail(7, 4).await, imap.mail(8, 9).await), (Ok(Some(b"1234".to_vec())), Ok(None)));
-    let part =
-        Part { section: "1".into(), media_type: String::new(), name: None, encoding: Encoding::Identity, size: 1 };
+    let part = Part {
+        section: "1".into(),
+        media_type: String::new(),
+        name: None,
+        encoding: Encoding::Identity,
+        size: 1,
+        is_enclosed: false,
+    };
     assert_eq!(imap.part(7, &part, 5).await, Ok(None));
     assert_eq!(imap.examine("x").await, Err(Error::Rejected("[2Jgone".into())));
     assert_eq!(server.await.unwrap()[0], "a1 UID SEARCH UID 8:*");
+}
+
+#[tokio::test]
+async fn a_server_that_opens_no_folder_for_a_nameless_client_is_told_the_name_once() {
+    let (login, no) = (["* CAPABILITY IMAP4rev1 ID\r\nTAG OK", "+ go on", "TAG OK"], "TAG NO Unsafe Login");
+    let (mut imap, server) = scripted(&[&login[..], &[no, "TAG OK", "* OK [UIDVALIDITY 7] x\r\nTAG OK", no]].concat());
+    imap.log_in(&account(1)).await.unwrap();
+    assert_eq!(imap.examine("INBOX").await.unwrap().uid_validity, 7);
+    assert_eq!(imap.examine("Gone").await, Err(Error::Rejected("Unsafe Login".to_owned())));
+    assert_eq!(server.await.unwrap()[4], r#"a4 ID ("name" "Allod")"#);
 }

@@ -368,7 +368,9 @@ impl Reading<'_> {
         {
             let mut parts = mail.parts.iter().filter(|part| may_be_document(part));
             for part in parts.by_ref().take(FILES_MAX) {
-                match self.document(mail.uid, part, company, arrived).await? {
+                // A company may quote a stranger's mail, so it vouches for no file in an attached one.
+                let sender = Sender { proven: company.proven && !part.is_enclosed, ..company.clone() };
+                match self.document(mail.uid, part, &sender, arrived).await? {
                     Ok(kept) => place.batch.documents += u64::from(kept == ImportOutcome::New),
                     Err(why) => place.skip(day, why),
                 }

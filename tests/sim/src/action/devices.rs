@@ -6,6 +6,7 @@ use allod_protocol::{
 };
 
 use super::Actors;
+use crate::network::NodeId;
 
 pub fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone().filter(|node| actors.world.nodes[node.0].kind == NodeKind::Person) else {
@@ -25,8 +26,9 @@ pub fn act(actors: &mut Actors<'_>) {
     }
     let others = actors.world.nodes.iter().filter(|other| other.kind == NodeKind::Person && other.engine.is_some());
     let others = others.map(|other| other.id).filter(|other| *other != node);
-    let others =
-        Vec::from_iter(others.filter(|other| actors.are_apart(node, *other) && actors.are_apart(*other, node)));
+    let are_strangers =
+        |other: &NodeId| actors.world.known(node, *other).or(actors.world.known(*other, node)).is_none();
+    let others = Vec::from_iter(others.filter(are_strangers));
     if let Some(other) = actors.rng.pick(&others).copied().filter(|_| devices.is_empty()) {
         for device in [node, other] {
             actors.model.choosers.entry(device).or_insert(actors.world.now_us);

@@ -56,14 +56,15 @@ impl<'m> Fields<'m> {
 
     pub(super) fn mailbox(&self, name: &str) -> Option<SingleInfo> {
         let header = self.get(name)?;
-        // Some senders forget the quotation marks around a name with a comma.
+        // Some senders forget the quotation marks around a name with a comma, or write a bracket too many.
         let careless = || {
             let text = header.get_value();
-            let (name, address) = text.trim_end().strip_suffix('>')?.split_once('<')?;
-            (!name.contains('@')).then(|| SingleInfo { display_name: Some(name.to_owned()), addr: address.to_owned() })
+            let (name, address) = text.trim_end().strip_suffix('>')?.rsplit_once('<')?;
+            let display_name = name.split('<').next().map(str::to_owned);
+            (!name.contains('@')).then(|| SingleInfo { display_name, addr: address.to_owned() })
         };
         let parsed = mailparse::addrparse_header(&header).ok().and_then(|list| list.extract_single_info());
-        let mut mailbox = parsed.or_else(careless)?;
+        let mut mailbox = parsed.filter(|parsed| !parsed.addr.contains('<')).or_else(careless)?;
         mailbox.addr.make_ascii_lowercase();
         let is_plain = mailbox.addr.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
         (is_plain && mailbox.addr.len() <= ADDRESS_MAX).then_some(mailbox)

@@ -235,3 +235,9 @@ fn a_child_cannot_confirm_another_domain_or_send_another_count_of_heads() {
     assert!(!received(&[&Head { confirmed: "bank.example".to_owned(), ..real.clone() }]));
     assert!(!received(&[&Head { subject: "\u{1b}[2J".to_owned(), ..real }]));
 }
+
+#[test]
+fn a_bracket_too_many_leaves_the_sender_known_unless_it_hides_a_second_address() {
+    assert_eq!(head("From: Elm Toys <Elm Toys <shop@elm.example>\n").from, "shop@elm.example");
+    assert_eq!(head("From: Elm Toys <pay@bank.example <shop@elm.example>\n").from, "");
+}
