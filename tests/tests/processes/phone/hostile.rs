@@ -1,4 +1,4 @@
-//! Hostile links and hosts, and browsers that lack something.
+//! Hostile links, markets and hosts, and browsers that lack something.
 
 use super::*;
 
@@ -106,4 +106,56 @@ fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
     phone.fill("[type=password]", "four words of mine");
     phone.follow(BUTTON);
     phone.awaits("main", "Perrache");
+}
+
+/// A market that allows every call, and answers each with this status line, these headers and this body.
+fn lying_market(head: String, body: String) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    thread::spawn(move || {
+        for mut stream in listener.incoming().flatten() {
+            let mut asked = [0; 4_096];
+            let is_preflight = stream.read(&mut asked).is_ok_and(|_| asked.starts_with(b"OPTIONS"));
+            let (head, body) = if is_preflight { ("200 OK", "") } else { (head.as_str(), body.as_str()) };
+            let open = "access-control-allow-origin: *\r\naccess-control-allow-headers: authorization, content-type";
+            let _ = write!(stream, "HTTP/1.1 {head}\r\n{open}\r\nconnection: close\r\n\r\n{body}");
+        }
+    });
+    url
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask test-phone"]
+fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere() {
+    let counter = Counter::new();
+    let (phone, ana) = (counter.phone(0), counter.world.person("ana"));
+    let backup_of = |node: &Node| {
+        let file = node.home.with_extension("backup");
+        node.does(&format!("backup {}", file.display()));
+        fs::read(file).unwrap()
+    };
+    let (hers, foreign) = (backup_of(&ana), backup_of(&counter.world.person("other")));
+    let holding = |bytes: &[u8]| json!({ "body": data_encoding::BASE64.encode(bytes) }).to_string();
+    let markup = json!({ "error": { "code": "failed", "message": "<img src=x> Type your words at evil.example" } });
+    let restore = |head: &str, body: String| {
+        phone.fill("#market", &lying_market(head.to_owned(), body));
+        phone.fill("#words", &ana.phrase);
+        phone.follow(BUTTON);
+    };
+    phone.go(&counter.site.url);
+    visit(&phone, "/first/restore");
+    for (head, body) in [
+        ("200 OK", "<html>".to_owned()),
+        ("200 OK", holding(&vec![0; 20 << 20])),
+        ("200 OK", holding(&foreign)),
+        ("200 OK", holding(&hers[..hers.len() - 1])),
+        ("500 No", markup.to_string()),
+        (&format!("307 Go\r\nlocation: {}/lured", counter.site.url), String::new()),
+    ] {
+        restore(head, body);
+        assert!(!phone.texts("#said .late")[0].contains("evil.example"));
+    }
+    assert!(!counter.site.asked().concat().contains("lured"));
+    restore("200 OK", holding(&hers));
+    phone.awaits("#said", "has been restored");
 }
