@@ -103,9 +103,14 @@ impl Browser {
         }
         let habits =
             if pictured_documents().is_some() { Habits { french: habits.french, ..Habits::of(0) } } else { habits };
-        let mut driver =
-            Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
-        let port: String = driver.line_with("successfully").chars().filter(char::is_ascii_digit).collect();
+        // The driver takes a free port for IPv6, and exits if another program has that port for IPv4.
+        let started = (0..3).find_map(|_| {
+            let mut driver =
+                Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
+            let line = std::iter::from_fn(|| driver.first_line()).find(|line| line.contains("successfully"))?;
+            Some((driver, String::from_iter(line.chars().filter(char::is_ascii_digit))))
+        });
+        let (driver, port) = started.expect("chromedriver starts");
         let camera = place.join("camera.mjpeg");
         let mut options = json!({
             "args": [

@@ -36,9 +36,9 @@ const ROLES: [(Role, &str, &str); 7] = [
     (
         Role::Junk,
         "\\Junk",
-        "junk|spam|junk e mail|junk email|junk mail|bulk|bulk mail|quarantaine|indésirables|courrier indésirable|pourriel|\
-         pourriels|spamverdacht|unerwünscht|correo no deseado|posta indesiderata|ongewenste e mail|lixo eletrônico|\
-         lixo eletrónico|skräppost|wiadomości śmieci|спам|迷惑メール|垃圾邮件",
+        "junk|spam|junk e mail|junk email|junk mail|bulk|bulk mail|quarantaine|indésirables|courrier indésirable|\
+         pourriel|pourriels|spamverdacht|unerwünscht|correo no deseado|posta indesiderata|ongewenste e mail|\
+         lixo eletrônico|lixo eletrónico|skräppost|wiadomości śmieci|спам|迷惑メール|垃圾邮件",
     ),
     (
         Role::Trash,

@@ -145,8 +145,8 @@ impl Encoding {
     }
 }
 
-/// RFC 2045 has all other characters ignored, and lets the data end at the padding. But some senders pad each piece of a
-/// file, so what follows counts as long as it is nothing but whole base64.
+/// RFC 2045 has all other characters ignored, and lets the data end at the padding. But some senders pad each piece
+/// of a file, so what follows counts as long as it is nothing but whole base64.
 fn from_base64(encoded: &[u8]) -> Option<Vec<u8>> {
     let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');
     let digits = |piece: &[u8]| Vec::from_iter(piece.iter().copied().filter(is_digit));
