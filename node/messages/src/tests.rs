@@ -166,7 +166,9 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
 fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
     let is_of_computers =
         |path: &std::path::Path| path.file_stem().is_some_and(|it| it == "computer" || it == "server");
-    let named = ids_named(&["page", "phone"], is_of_computers);
+    let mut named = ids_named(&["page", "phone"], is_of_computers);
+    // The shared frame recognises this refusal, which only a company's shards give.
+    named.remove("node-gateway-shard-away");
     for source in Lang::ALL.map(phones_source) {
         assert!(fluent::FluentResource::try_new(source.to_owned()).is_ok());
         let has = BTreeSet::from_iter(source.lines().filter_map(|line| Some(line.split_once(" =")?.0)));
