@@ -37,13 +37,14 @@ use tokio::runtime;
 use crate::run::{Parts, RunOptions};
 
 /// The sandbox jobs, which are all that parses untrusted files.
-pub(crate) static JOBS: [&Job; 8] = [
+pub(crate) static JOBS: [&Job; 9] = [
     &import::confined::RECORDS,
     &import::mail::HEADS,
     &import::opening::OPEN,
     &import::paper::PAPER,
     &allod_formats::qr::PICTURE,
     &allod_formats::reply::REPLY,
+    &allod_formats::import::paper::mail::UNWRAP,
     &companies::directory_files::LIST,
     &letters::WORDS,
 ];

@@ -20,6 +20,10 @@ pub struct Invoice {
     pub currency: String,
     pub iban: String,
     pub is_credit: bool,
+    /// The number of the invoice that it replaces or credits. Only CII has it.
+    pub refers_to: String,
+    /// The terms of payment, likewise.
+    pub terms: String,
     pub direct_debit: bool,
 }
 
@@ -34,7 +38,16 @@ impl Invoice {
         let day = |name: &str, day: &str| element(&format!("{name}/DateTimeString"), &day.replace('-', ""));
         let head = [
             element("ID", &self.reference),
-            element("TypeCode", if self.is_credit { "381" } else { "380" }),
+            element(
+                "TypeCode",
+                if self.is_credit {
+                    "381"
+                } else if self.refers_to.is_empty() {
+                    "380"
+                } else {
+                    "384"
+                },
+            ),
             day("IssueDateTime", &self.date),
         ];
         let means =
@@ -44,7 +57,9 @@ impl Invoice {
             element("InvoiceCurrencyCode", &self.currency),
             element("SpecifiedTradeSettlementPaymentMeans", &means),
             day("SpecifiedTradePaymentTerms/DueDateDateTime", &self.due),
+            element("SpecifiedTradePaymentTerms/Description", &self.terms),
             element("SpecifiedTradeSettlementHeaderMonetarySummation", &sums),
+            element("InvoiceReferencedDocument/IssuerAssignedID", &self.refers_to),
         ];
         let trade = [
             element("IncludedSupplyChainTradeLineItem/SpecifiedTradeProduct/Name", "Marmalade"),

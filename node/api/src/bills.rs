@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+pub use allod_formats::import::paper::Subtype;
 use allod_protocol::model::value::Type;
 use jiff::civil::Date;
 
@@ -10,6 +11,8 @@ use crate::Items;
 pub const DOCUMENT_KIND: &str = "document";
 /// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
 pub const WAITING_DOCUMENT_KIND: &str = "waiting_document";
+/// The kind under which a shop gives its invoices.
+pub const INVOICE_KIND: &str = "invoice";
 /// The fields that the person can correct.
 pub const DOCUMENT_FIELDS: [(&str, Type); 11] = [
     ("amount", Type::Decimal),
@@ -31,7 +34,7 @@ pub const ACCOUNT_SEPARATOR: &str = ", ";
 pub const DOCUMENT_NEW_DAYS: i64 = 7;
 
 operations! {
-    /// The documents, newest first.
+    /// The documents, newest first. The papers of one debt are listed as one, by the paper that states it.
     GET "/v1/documents" ListDocuments {
         /// A company of the register, or a printed seller
         company: Option<String>,
@@ -59,7 +62,7 @@ operations! {
     POST "/v1/documents/{id}/paid" PayDocument[id] {
         /// The `transaction` record that paid it.
         payment: Option<String>,
-        /// It is not paid, and the payment that was shown is not its own.
+        /// It is not paid. `payment`, or else the payments that were shown, are not its own.
         undo: bool,
     } -> DocumentJson;
 
@@ -67,6 +70,12 @@ operations! {
     POST "/v1/documents/{id}/confirm" ConfirmDocument[id] {
         /// Takes back all that was confirmed about this sender.
         undo: bool,
+    } -> DocumentJson;
+
+    /// Says that a paper is about the same debt as another. That vouches for no sender and no bank account.
+    POST "/v1/documents/{id}/join" JoinDocument[id] {
+        /// The other document. Without it, this paper is a bill of its own.
+        to: Option<String>,
     } -> DocumentJson;
 
     /// Adds waiting documents to the others. Whoever borrows all documents then gets them too.
@@ -86,24 +95,32 @@ json_structs! {
 
 json_enums! {
     /// Where a bill stands.
+    #[derive(Default)]
     pub enum BillState {
-        /// Its due day lies ahead or is at most 60 days ago, and nothing shows for sure that it is paid.
+        /// Something is left to pay. Its due day is at most 60 days ago, or 400 if the statements cover that time.
         Due,
+        /// Nothing is left to pay or to get back.
         Paid,
+        /// The company owes the person money.
+        Credit,
         /// Allod can't tell: it is old, it names no due day, or its mail was not confirmed.
         Open,
-        /// It is not a bill.
+        /// It is not a bill, or another paper states its debt.
+        #[default]
         None,
     }
 }
 
 json_structs! {
     /// A bill or another paper.
+    #[derive(Default)]
     pub struct DocumentJson {
         document: String,
         title: String,
         /// `bill`, `credit_note` or `other`, unless the person typed something else.
         category: String,
+        /// `reminder`, `correction`, an `announcement` by mail, a `price_notice`, or a mail or file that is `unread`.
+        subtype?: Option<Subtype> as Option<String>,
         /// The register's name of its sender. For a file, that of the printed seller if the register has it.
         company?: Option<String>,
         company_id?: Option<String>,
@@ -123,6 +140,14 @@ json_structs! {
         amount?: Option<String>,
         /// What the bill itself says is left to pay.
         payable?: Option<String>,
+        /// What is owed after all papers and payments. It is negative if money is due back.
+        left?: Option<String>,
+        /// The VAT in a shop's invoice.
+        vat?: Option<String>,
+        /// The price before a notice. `amount` is then the new one, and `due` the day from which it holds.
+        former_amount?: Option<String>,
+        /// The best discount for paying early that can still be had.
+        discount?: Option<DiscountJson>,
         currency?: Option<String>,
         /// Show these wherever the amount is shown.
         warnings: Vec<BillWarning>,
@@ -134,9 +159,19 @@ json_structs! {
         /// The members that are guesses.
         guessed: Vec<String>,
         state: BillState,
-        /// The `transaction` record that settled it.
+        /// The `transaction` record that last paid it, or that may have.
         paid_by?: Option<String>,
         payment?: Option<SettlingPaymentJson>,
+        /// Its sure payments and refunds, oldest first.
+        payments?: Vec<SettlingPaymentJson>,
+        /// All papers of its debt, oldest first, if there are several.
+        papers?: Vec<PaperJson>,
+        /// The document that states its debt, if that is another.
+        part_of?: Option<String>,
+        /// A bill that it may belong to. The person is asked.
+        maybe_part_of?: Option<PaperJson>,
+        /// The day of a reminder that came after it was paid.
+        reminded?: Option<String>,
         /// The person said that it is paid.
         marked_paid: bool,
         /// The person confirmed its sender.
@@ -146,6 +181,10 @@ json_structs! {
         bytes: u64,
         /// The fingerprint under which `/v1/files` has its file.
         original?: Option<String>,
+        /// A connected shop sent it.
+        from_shop?: bool,
+        /// Its words, with tabs between columns. Only an answer about one document has them.
+        text?: Option<String>,
     }
 }
 
@@ -177,7 +216,14 @@ impl DocumentJson {
     }
 
     pub fn is_settled(&self) -> bool {
-        self.payment.is_some() && !self.is_guessed("paid_by")
+        self.state == BillState::Paid && !self.payments.is_empty()
+    }
+
+    /// The ids of its papers that wait to be accepted.
+    pub fn waiting_ids(&self) -> Vec<&str> {
+        let papers = self.papers.iter().filter(|paper| paper.waiting).map(|paper| &paper.document);
+        let own = Some(&self.document).filter(|_| self.waiting && self.papers.is_empty());
+        papers.chain(own).filter_map(|document| document.rsplit('/').next()).collect()
     }
 
     /// The value of a field that can be corrected, as the API takes it.
@@ -185,6 +231,9 @@ impl DocumentJson {
         match name {
             "amount" => self.amount.as_deref(),
             "payable" => self.payable.as_deref(),
+            "left" => self.left.as_deref(),
+            "vat" => self.vat.as_deref(),
+            "former_amount" => self.former_amount.as_deref(),
             "currency" => self.currency.as_deref(),
             "date" => self.date.as_deref(),
             "due" => self.due.as_deref(),
@@ -199,8 +248,36 @@ impl DocumentJson {
 }
 
 json_structs! {
-    /// The payment that `paid_by` names.
+    /// One of the papers about a debt.
+    #[derive(Clone)]
+    pub struct PaperJson {
+        document: String,
+        category: String,
+        subtype?: Option<Subtype> as Option<String>,
+        reference?: Option<String>,
+        /// Its date, or else the day on which it came.
+        date?: Option<String>,
+        amount?: Option<String>,
+        amount_guessed?: bool,
+        currency?: Option<String>,
+        file_name?: Option<String>,
+        waiting?: bool,
+    }
+
+    /// A discount for paying early.
+    pub struct DiscountJson {
+        until: String,
+        /// What is to pay until then.
+        amount: String,
+    }
+
+    /// A payment of a bill.
     pub struct SettlingPaymentJson {
+        /// Its `transaction` record.
+        record: String,
+        /// Negative for a refund.
+        amount: String,
+        currency: String,
         date: String,
         /// Empty if the bank's text names nobody.
         payee: String,
@@ -219,6 +296,8 @@ json_enums! {
         UnconfirmedSender,
         /// The person never paid or confirmed this company.
         NeverPaid,
+        /// A payment fits the bill, but the person never confirmed that this sender is whom they paid.
+        NewSender,
         /// The person pays a company of this name, but nothing shows that this sender is that company.
         UnknownSender,
         /// A bank account differs from those that this company had, or the bill no longer names one.

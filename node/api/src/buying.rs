@@ -337,7 +337,8 @@ json_structs! {
         /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
         saves?: Option<OfferAmount> as Option<String>,
         estimated: bool,
-        /// Why it is: `few_days` were scaled up to a year, `coarse_readings` were spread evenly over their hours, or
+        /// Why it is: `few_days` were scaled up to a year, a rate begins in the middle of `cut_readings`,
+        /// `coarse_readings` were spread evenly over their hours, or
         /// `typed_usage` stands in for readings.
         estimated_because: Vec<String>,
         /// The price as the seller states it.

@@ -106,6 +106,12 @@ operations! {
         fields: Map<String, Value>,
     ) -> GivenJson, routing = Customer;
 
+    /// Sends an invoice, a correction or a credit note, which the customer finds among their bills. Repeating it
+    /// changes nothing, and another invoice with the same number gets 409.
+    #[serde(transparent)]
+    POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](body: allod_formats::invoice::Invoice)
+        -> GivenJson, routing = Customer;
+
     /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is
     /// left out.
     GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> }

@@ -13,6 +13,8 @@ pub const ZIP_FORMAT: &str = "zip";
 pub const SUMMED_RECORDS_MAX: u64 = 200_000;
 /// The refusal of a file that was given up. It names the file itself.
 pub const FILE_STOPPED: &str = "node-file-stopped";
+/// The refusal of a file that contradicts known values.
+pub const IMPORT_CONTRADICTS: &str = "node-import-contradicts";
 
 operations! {
     /// Reads a file into records. The body is the file as it is.
@@ -44,6 +46,8 @@ operations! {
         me: bool,
         /// Also changes what others have, which else is held back
         yes: bool,
+        /// Takes a file that contradicts most known values, which else is refused. `yes` does so too
+        replace: bool,
     } -> ImportedJson, is_upload = true;
 
     /// What each import brought, newest first.
@@ -84,7 +88,7 @@ json_structs! {
         /// How much more is held back than listed.
         held_back_more: u64,
         skipped: Vec<SkippedJson>,
-        /// How a table of payments was understood, or one that was read by a map.
+        /// How a table of payments or readings was understood, or one that was read by a map.
         table?: Option<Understood>,
         /// With `number`: how many rows have the number of a connected customer.
         numbered?: Option<u64>,

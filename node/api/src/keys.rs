@@ -74,5 +74,7 @@ json_structs! {
         rights: bool = view.system.answers_rights,
         /// Whether it has a webhook. An answer of 410 ends one.
         webhook: bool = view.system.webhook.is_some(),
+        /// If its last notification failed: the HTTP status that it answered, or 0 if no answer came.
+        webhook_failed?: Option<u16> = None,
     }
 }

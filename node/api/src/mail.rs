@@ -61,7 +61,7 @@ json_structs! {
     /// Something that was not taken.
     #[derive(Clone, PartialEq)]
     pub struct MailSkippedJson {
-        /// The folder, and the day on which the mail arrived or else its UID.
+        /// The folder, and the mail's day, sender and subject or else its UID.
         #[serde(rename = "where")]
         place: String,
         why: MailWhy,

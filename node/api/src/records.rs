@@ -20,6 +20,11 @@ operations! {
         fields: Map<String, Value>,
     ) -> GivenJson;
 
+    /// Writes an invoice as the record `invoice/NUMBER`, and gives it to a customer for good. Repeating it changes
+    /// nothing, and another invoice with the same number is refused.
+    #[serde(transparent)]
+    POST "/v1/peers/{name}/invoices" SendInvoice[name](body: allod_formats::invoice::Invoice) -> GivenJson;
+
     /// Writes fields, all or none.
     POST "/v1/set" SetFields(items: Vec<SetItemJson>) -> WrittenJson,
         headers = &[("Content-Language", false, "`fr` where dates, numbers and yes are written as French people do")];

@@ -4,11 +4,13 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{
     AcceptDocuments, AcceptedDocumentsJson, BillState, Call, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES,
-    DOCUMENT_FIELDS, DocumentJson, ListDocuments, PayDocument, Request, SavedFileJson, ShowDocument, Text,
+    DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, PayDocument, Request, SavedFileJson, ShowDocument,
+    Subtype, Text,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
     insights::figures::number,
+    locale::time,
 };
 use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
@@ -71,7 +73,7 @@ enum Action {
     },
     Paid {
         document: String,
-        #[arg(long, value_name = "PAYMENT", conflicts_with = "undo")]
+        #[arg(long, value_name = "PAYMENT")]
         by: Option<String>,
         #[arg(long)]
         undo: bool,
@@ -82,6 +84,10 @@ enum Action {
         undo: bool,
         #[command(flatten)]
         consent: Consent,
+    },
+    Join {
+        document: String,
+        other: Option<String>,
     },
     Accept {
         #[command(flatten)]
@@ -126,13 +132,18 @@ async fn documents(session: &Session, args: DocumentsArgs) -> Done {
             show(session, PayDocument::new(id_of(&document)).payment(by).undo(undo).to_call(), Some(done)).await
         }
         Action::Confirm { document, undo, consent } => confirm(session, &document, undo, consent).await,
+        Action::Join { document, other } => {
+            let done = if other.is_some() { "documents-joined" } else { "documents-separated" };
+            show(session, JoinDocument::new(id_of(&document)).to(other).to_call(), Some(done)).await
+        }
         Action::Accept { consent } => accept(session, consent).await,
     }
 }
 
-fn short_id(one: &DocumentJson) -> &str {
-    let is_fingerprint = one.original.as_ref().is_some_and(|original| original.starts_with(one.id()));
-    one.id().get(..ID_SHOWN).filter(|_| is_fingerprint).unwrap_or(one.id())
+fn short_id(document: &str) -> &str {
+    let id = id_of(document);
+    let is_fingerprint = id.len() > 2 * ID_SHOWN && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+    id.get(..ID_SHOWN).filter(|_| is_fingerprint).unwrap_or(id)
 }
 
 async fn list(session: &Session, args: &DocumentsArgs) -> Done {
@@ -144,7 +155,7 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
     print_table(&all, row)?;
     note_more(pages.rest());
     let warned = all.iter().find(|one| Worded::new(one, locale()).is_alarming());
-    let id = short_id(warned.unwrap_or(&all[0]));
+    let id = short_id(&warned.unwrap_or(&all[0]).document);
     print("")?;
     let notes = [
         ("documents-guess-sign", all.iter().any(|one| !one.guessed.is_empty())),
@@ -160,18 +171,29 @@ fn row(one: &DocumentJson) -> Row {
     let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
     let money = |amount| locale().money(number(amount), one.currency.as_text());
     let paid = match (&one.payment, one.state) {
-        (Some(payment), _) => marked("paid_by", payment.date.clone()),
+        (Some(payment), state) if state == BillState::Paid || one.is_guessed("paid_by") => {
+            marked("paid_by", payment.date.clone())
+        }
         (None, BillState::Paid) => marked("payable", translate("documents-short-paid")),
-        (None, _) => String::new(),
+        _ => String::new(),
     };
     let name = fit_cell(if one.is_bill_or_credit() { one.name() } else { &one.title });
     let name = if one.company.is_none() { marked("author", name) } else { name };
+    let has_rest = Worded::new(one, locale()).has_other_rest() || one.state == BillState::Credit;
+    let remark = match one.subtype {
+        _ if one.maybe_part_of.is_some() => translate("documents-short-maybe-part"),
+        Some(sort @ (Subtype::Unread | Subtype::PriceNotice)) => {
+            translate(format!("documents-category-{}", sort.as_str()))
+        }
+        _ => String::new(),
+    };
     row! {
-        "documents-label-id" => short_id(one),
-        "documents-label-date" => day("date"),
+        "documents-label-id" => short_id(&one.document),
+        "documents-label-date" => Some(day("date")).filter(|day| !day.is_empty()).or_else(|| Some(locale().local_date(time(&one.received)?)?.to_string())),
         "documents-label-what" => name,
         "documents-label-amount" => one.amount.as_deref().map(|amount| marked("amount", money(amount))),
-        "documents-label-warning" => Worded::new(one, locale()).short_warnings(),
+        "documents-label-payable" => one.left.as_deref().filter(|_| has_rest).map(|left| marked("left", money(left))),
+        "documents-label-warning" => [Worded::new(one, locale()).short_warnings(), remark].iter().filter(|it| !it.is_empty()).join(", "),
         "documents-label-due" => (one.state == BillState::Due).then(|| day("due")),
         "documents-label-paid" => paid,
     }
@@ -195,22 +217,52 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
         "documents-label-company" => one.shown("company"),
         "documents-label-sender" => one.sent_from(),
         "documents-label-amount" => one.shown("amount"),
+        "documents-label-vat" => one.shown("vat"),
         "documents-label-warning" => sentences(one.warning_ids().collect()),
         "documents-label-state" => sentences(standing.collect()),
         "documents-label-date" => one.shown("date"),
-        "documents-label-due" => one.shown("due").filter(|_| one.state != BillState::Due),
+        "documents-label-due" => one.shown("due").filter(|_| one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0]),
         "documents-label-author" => one.shown("author"),
         "documents-label-reference" => one.shown("reference"),
         "documents-label-iban" => one.shown("iban"),
         "documents-label-payment" => one.paid_by,
         "documents-label-id" => one.document,
     })?;
-    let id = short_id(&one);
+    let id = short_id(&one.document);
+    if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
+        let papers = one.papers.iter().map(|paper| (&paper.date, one.paper(paper), short_id(&paper.document)));
+        let papers = papers.map(|(day, words, id)| (day.as_text(), words, id));
+        let payments =
+            one.payments.iter().map(|paid| (paid.date.as_str(), one.payment_words(paid), paid.record.as_str()));
+        print("")?;
+        print_table(
+            papers.chain(payments).sorted_by_key(|(day, ..)| *day).collect_vec().iter(),
+            |(day, [what, _, amount], id)| {
+                row! {
+                    "documents-label-date" => day,
+                    "documents-label-papers" => what,
+                    "documents-label-amount" => amount,
+                    "documents-label-id" => id,
+                }
+            },
+        )?;
+    }
+    if let Some(bill) = &one.part_of {
+        say_apart("documents-part-of")?;
+        say(msg!("documents-next", id = short_id(bill)))?;
+    }
+    if let Some(other) = &one.maybe_part_of {
+        say_apart(msg!("documents-join-next", id, other = short_id(&other.document)))?;
+    }
     if one.is_alarming() {
         say_apart("documents-warning-advice")?;
         say(msg!("documents-confirm-next", id))?;
     }
-    if one.guessed.iter().any(|name| name != "paid_by") { say(msg!("documents-correct-next", id)) } else { Ok(()) }
+    if one.guessed.iter().any(|name| !["paid_by", "left"].contains(&name.as_str())) {
+        say(msg!("documents-correct-next", id))
+    } else {
+        Ok(())
+    }
 }
 
 async fn save(session: &Session, document: &str, to: &Path) -> Done {
@@ -255,7 +307,7 @@ async fn accept(session: &Session, consent: Consent) -> Done {
         }
         consent.confirm("documents-accept-ask").await?;
     }
-    let ids = waiting.iter().map(DocumentJson::id).collect_vec();
+    let ids = waiting.iter().flat_map(DocumentJson::waiting_ids).collect_vec();
     let answer = session.answer(AcceptDocuments::new(ids)).await?;
     say(msg!("documents-accepted", count = answer.accepted))
 }

@@ -72,6 +72,12 @@ async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Op
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
+    let loses_a_sign = |cell: &str| {
+        cell.starts_with(['0', '+']) && cell.len() > 1 && cell[1..].bytes().all(|byte| byte.is_ascii_digit())
+    };
+    if csv.split([',', ';', '\r', '\n']).any(loses_a_sign) {
+        crate::terminal::screen::notice("downloads-zeros");
+    }
     json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
 }
 

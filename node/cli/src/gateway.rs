@@ -122,6 +122,10 @@ fn system_row(system: &SystemJson) -> Row {
         "systems-column-behind" => system.behind,
         "column-since" => system.oldest,
         "systems-column-rights" => said(system.rights),
-        "systems-column-webhook" => said(system.webhook),
+        "systems-column-webhook" => match system.webhook_failed.map(u64::from) {
+            None => said(system.webhook),
+            Some(status @ 300..400) => translate(msg!("systems-webhook-redirects", status)),
+            Some(status) => translate(msg!("systems-webhook-fails", status)),
+        },
     }
 }

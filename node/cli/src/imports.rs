@@ -218,9 +218,9 @@ fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
     let is_shown = args.ask || answer.new + answer.changed == 0;
     match &answer.table {
         _ if is_shown => return Ok(()),
-        Some(table) if !table.rows.is_empty() => {
+        Some(table) if table.has_preview() => {
             let heading = if table.remembered { "table-read-as-before" } else { "table-read" };
-            print(&table_map::payments(table, heading))?;
+            print(&table_map::preview(table, heading))?;
         }
         None if any_read => {}
         _ => return Ok(()),

@@ -177,11 +177,8 @@ fn words(start: &[u8]) -> String {
     if start.starts_with(b"%PDF") || start.contains(&0) {
         return String::new();
     }
-    match mailparse::parse_mail(start) {
-        Ok(mail) if mail.headers.iter().any(|header| header.get_key_ref().eq_ignore_ascii_case("mime-version")) => {
-            let part = mail.parts().find(|part| part.ctype.mimetype.starts_with("text/"));
-            part.and_then(|part| part.get_body().ok()).unwrap_or_default()
-        }
+    match allod_formats::mime::parse(start) {
+        Some(mail) if mail.header("MIME-Version").is_some() => allod_formats::mime::text(&mail),
         _ => String::from_utf8_lossy(start).into_owned(),
     }
 }

@@ -1,6 +1,6 @@
-//! The route with which a company writes a record about a customer, and gives it for good.
+//! The routes with which a company writes an invoice or another record about a customer, and gives it for good.
 
-use allod_api::{GiveToPeer, GivenJson, told};
+use allod_api::{GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, told};
 use allod_app::{
     records::routes::{language_of, written},
     server::{
@@ -8,11 +8,15 @@ use allod_app::{
         input::{field_path, read_purpose, record_path},
     },
 };
-use allod_formats::json;
+use allod_core::failure::NodeRefusal;
+use allod_formats::{
+    invoice::{Invoice, InvoiceError},
+    json,
+};
 use allod_messages::Lang;
 use allod_protocol::{
-    model::{schema::Schema, value::Type},
-    step::command::{self, DeliveryStatus, SetItem},
+    model::{path::Path, schema::Schema, value::Type},
+    step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use axum::http::HeaderMap;
 use serde_json::{Map, Value};
@@ -21,8 +25,39 @@ use serde_json::{Map, Value};
 const PURPOSE: &str = "RequestedServiceProvision";
 
 pub fn routes() -> Routes {
-    routes!("records", [give_to_peer])
+    routes!("records", [give_to_peer, send_invoice])
 }
+
+async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
+    Ok(GivenJson { told: told(invoice(&api, request.name, &request.body).await?) })
+}
+
+/// Gives an invoice, unless another has its number. A mistyped number must not change one that a customer has.
+pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
+    let fields = invoice.fields().map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
+    let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
+    let turn = api.kept::<Numbering>();
+    let _turn =
+        turn.0[allod_app::server::rows::fingerprint(invoice.id().as_bytes()) as usize % turn.0.len()].lock().await;
+    let known = match api.output(command::Get::new(vec![Path::Record(record.clone())], None)).await {
+        Err(failure) if failure.id == "no-record" => Vec::new(),
+        known => known?,
+    };
+    let mut items = Vec::new();
+    let is_other = !known.is_empty() && known.len() != fields.len();
+    for (name, value) in fields {
+        let path = format!("{record}/{name}");
+        if is_other || !known.is_empty() && !known.iter().any(|field| field.path == path && field.value == value) {
+            return Err(NodeRefusal::InvoiceExists { number: invoice.number.clone() }.into());
+        }
+        items.push(SetItem { path: field_path(&path)?, explicit: None, schema: None, input: Input::Typed(value) });
+    }
+    Ok(api.run(command::Give { peer, items, purpose: read_purpose(PURPOSE)? }).await?.1)
+}
+
+/// Keeps two calls with one number from both finding it free. A call waits for its customer, so there are several locks.
+#[derive(Default)]
+struct Numbering([tokio::sync::Mutex<()>; 32]);
 
 async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Reply<GivenJson> {
     let GiveToPeer { name, record, fields } = request;

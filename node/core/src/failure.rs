@@ -265,6 +265,8 @@ allod_protocol::refusals! {
     ImportForeignExport { } = "node-import-foreign-export", Invalid;
     /// A company's file holds records that a loan would pass on.
     ImportWouldLeave { } = "node-import-would-leave", Invalid;
+    /// A file would replace `changed` of the `known` values of a field, such as `now` by `then`.
+    ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text } = "node-import-contradicts", Conflict;
     /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and `file` may be empty.
     FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
     /// The system would not start or confine the process that reads files.
@@ -357,6 +359,9 @@ allod_protocol::refusals! {
     MirrorFailed { fault: Text, sqlstate: Text } = "node-mirror-failed", Unreachable;
     /// The database that the mirror would leave could not be emptied.
     MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
+
+    DocumentsNotJoined { } = "node-documents-not-joined", Invalid;
+    InvoiceExists { number: Text } = "node-invoice-exists", Conflict;
 
     // The originals of documents and answers.
     NoFile { } = "node-no-file", NotFound;

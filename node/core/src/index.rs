@@ -146,6 +146,12 @@ impl Index {
         Some(as_str(found.text).to_owned())
     }
 
+    /// When the oldest of a record's values was written.
+    #[must_use]
+    pub fn first_written(&self, record: &str) -> Option<allod_protocol::model::time::Timestamp> {
+        self.record(record)?.fields().map(|field| field.at).min()
+    }
+
     /// A record's fields, in the form of [`Index::records`].
     #[must_use]
     pub fn fields(&self, record: &str) -> Json {

@@ -62,6 +62,7 @@ pub use self::{
     csv::{
         map::{Column, TableMap, Topic},
         memory::TableMaps,
+        meter::{ReadingSum, direction_of},
         understood::{ColumnSample, Payment, Understood},
     },
     formats::{EXPORTS, Format},
@@ -104,6 +105,8 @@ pub struct Hints<'h> {
     pub maps: Option<&'h TableMaps>,
     /// The column that says whom each record is about.
     pub about: Option<&'h str>,
+    /// The time zone of a meter's times that name none. With `None` it is UTC.
+    pub zone: Option<&'h str>,
 }
 
 impl<'h> Hints<'h> {
@@ -124,7 +127,7 @@ pub struct Notes {
     pub separator: Option<char>,
     /// Each column of a table and the field that it became.
     pub columns: Vec<(String, FieldName)>,
-    /// How the table was interpreted, if it holds payments or was read with a map.
+    /// How the table was interpreted, if it holds payments or readings, or was read with a map.
     pub table: Option<Understood>,
 }
 

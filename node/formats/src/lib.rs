@@ -25,8 +25,10 @@
 
 pub mod export;
 pub mod import;
+pub mod invoice;
 pub mod json;
 pub mod lang;
+pub mod mime;
 pub mod offer;
 pub mod payee;
 pub mod qr;

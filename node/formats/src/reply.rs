@@ -3,7 +3,6 @@
 //! A stranger wrote the mail, so [`read`] parses it in a child process, and [`receive`] cleans what the child sends.
 
 mod delivery;
-mod html;
 #[cfg(test)]
 mod tests;
 
@@ -11,11 +10,14 @@ use std::io::{self, Cursor, Read, Seek};
 
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stream};
 use itertools::Itertools;
-use mailparse::{DispositionType, MailHeaderMap, ParsedMail};
+use mail_parser::{Message, MimeHeaders};
 use serde::{Deserialize, Serialize};
 
 pub use self::delivery::Delivery;
-use crate::text::{plain, plain_lines};
+use crate::{
+    mime,
+    text::{plain, plain_lines},
+};
 
 /// The largest mail that is read. Few providers take a larger one.
 pub const MAIL_MAX_BYTES: usize = 32 * 1024 * 1024;
@@ -88,21 +90,17 @@ impl Contents {
     pub fn of(bytes: &[u8], sought: &[String]) -> Self {
         let mut contents = Self::default();
         contents.look_for(sought, bytes);
-        // Mail servers often cut or garble the mail that they return, and their report must still be read.
-        let mail = mailparse::parse_mail(bytes);
-        match &mail {
-            Ok(mail) => {
-                contents.gather(mail);
-                for part in mail.parts().filter(|part| part.subparts.is_empty()) {
-                    contents.look_for(sought, &part.get_body_raw().unwrap_or_default());
-                }
-            }
-            Err(_) => contents.is_cut = true,
+        let Some(mail) = mime::parse(bytes) else { return Self { is_cut: true, ..contents } };
+        contents.gather(&mail);
+        for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
+            contents.look_for(sought, &mime::content(&mail, part).unwrap_or_default());
         }
-        contents.delivery = delivery::reported(bytes, mail.as_ref().ok(), &contents.text);
+        // Mail servers often cut or garble the mail that they return, and their report must still be read.
+        let body = mail.parts.first().and_then(|root| bytes.get(root.offset_body as usize..));
+        let body = String::from_utf8_lossy(body.unwrap_or_default());
+        contents.delivery = delivery::reported(&mail, &body, &contents.text);
         if contents.delivery.is_some() && contents.text.trim().is_empty() {
-            let body = mailparse::parse_headers(bytes).ok().and_then(|(_, body)| bytes.get(body..));
-            contents.text = String::from_utf8_lossy(body.unwrap_or_default()).into_owned();
+            contents.text = body.into_owned();
         }
         contents.cleaned()
     }
@@ -116,46 +114,27 @@ impl Contents {
         }
     }
 
-    /// Takes the text and the files of a part, and of the parts within it.
-    fn gather(&mut self, part: &ParsedMail<'_>) {
-        let media = part.ctype.mimetype.as_str();
-        if media == "multipart/alternative" {
-            return self.choose(&part.subparts);
-        } else if !part.subparts.is_empty() {
-            return part.subparts.iter().for_each(|inner| self.gather(inner));
-        }
-        let disposition = part.get_content_disposition();
-        let name = disposition.params.get("filename").or_else(|| part.ctype.params.get("name"));
-        let is_attached = disposition.disposition == DispositionType::Attachment;
-        let is_logo =
-            media.starts_with("image/") && !is_attached && part.headers.get_first_header("content-id").is_some();
-        let is_text = matches!(media, "text/plain" | "text/html") || media.starts_with("multipart/");
-        if is_text && name.is_none() && !is_attached {
-            let text = part.get_body().unwrap_or_default();
-            self.text.push_str(&if media == "text/html" { html::text(&text) } else { text });
-            self.text.push('\n');
-        } else if !is_logo && !media.ends_with("-signature") {
-            let unnamed = if media == "message/rfc822" { "mail.eml" } else { "file" };
-            match part.get_body_raw() {
-                Ok(bytes) if bytes.is_empty() => {}
-                Ok(bytes) => self.files.push(Attachment { name: name.map_or(unnamed, |name| name).to_owned(), bytes }),
-                Err(_) => self.is_cut = true,
+    /// Takes the text, and the files other than logos and signatures.
+    fn gather(&mut self, mail: &Message<'_>) {
+        self.text = mime::text(mail);
+        for part in mail.attachments() {
+            let media = mime::media_type(part);
+            let is_attached = part.content_disposition().is_some_and(|how| how.is_attachment());
+            let is_logo = media.starts_with("image/") && !is_attached && part.content_id().is_some();
+            let name = part.attachment_name().unwrap_or(if media == "message/rfc822" { "mail.eml" } else { "file" });
+            match mime::content(mail, part) {
+                _ if is_logo || media.ends_with("-signature") => {}
+                Some(bytes) if bytes.is_empty() => {}
+                // The parser gives up a part whose boundary is wrong or missing, but a person can still read it.
+                Some(bytes) if part.attachment_name().is_none() && !is_attached && is_prose(&media) => {
+                    if self.text.trim().is_empty() {
+                        self.text =
+                            part.text_contents().map_or_else(|| String::from_utf8_lossy(&bytes), Into::into).into();
+                    }
+                }
+                Some(bytes) => self.files.push(Attachment { name: name.to_owned(), bytes }),
+                None => self.is_cut = true,
             }
-        }
-    }
-
-    /// Takes the first version that has a text, and the files of all versions.
-    fn choose(&mut self, versions: &[ParsedMail<'_>]) {
-        let mut has_text = false;
-        for version in versions {
-            let mut one = Self::default();
-            one.gather(version);
-            if !has_text && !one.text.trim().is_empty() {
-                self.text.push_str(&one.text);
-                has_text = true;
-            }
-            self.files.append(&mut one.files);
-            self.is_cut |= one.is_cut;
         }
     }
 
@@ -174,4 +153,8 @@ impl Contents {
         }
         self
     }
+}
+
+fn is_prose(media_type: &str) -> bool {
+    media_type == "text/plain" || media_type.starts_with("multipart/")
 }

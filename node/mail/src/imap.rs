@@ -3,7 +3,7 @@
 //! Folders are opened with `EXAMINE` and mails are fetched with `BODY.PEEK`, so nothing is marked as read. The only
 //! command that writes is the `APPEND` of a letter to Sent.
 //!
-//! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without its parts, and the
+//! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without that structure, and the
 //! mails after it are still read.
 //!
 //! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail nests, and ends the
@@ -30,7 +30,7 @@ use self::{
 };
 pub use self::{
     folder::{Folder, Role},
-    head::{Encoding, Head, Part},
+    head::Head,
 };
 use crate::{
     Account, Error, Security,
@@ -142,7 +142,8 @@ impl Imap {
             exists = line.to_ascii_uppercase().strip_suffix(b" EXISTS").and_then(number).unwrap_or(exists);
         };
         self.0.ask(&format!("EXAMINE {}", quoted(folder)), RESPONSE_MAX_BYTES, note).await?;
-        Ok(Examined { uid_validity: uid_validity.ok_or(Error::Misbehaved)?, uid_next, exists })
+        // A server that leaves out UIDVALIDITY costs only a second look at mails, since each is also known by its digest.
+        Ok(Examined { uid_validity: uid_validity.unwrap_or_default(), uid_next, exists })
     }
 
     /// The UIDs above `last`, in ascending order.
@@ -175,19 +176,18 @@ impl Imap {
         Ok(heads.into_values().collect())
     }
 
-    /// One part of a mail, without its transfer encoding. `None` if it is gone, undecodable, or too large.
-    pub async fn part(&mut self, uid: u32, part: &Part, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        let most = part.encoding.encoded_max_bytes(max_bytes).min(BODY_MAX_BYTES);
-        if part.size as usize > most {
-            return Ok(None);
-        }
-        let encoded = self.section(uid, &part.section, most + 1).await?.filter(|bytes| bytes.len() <= most);
-        Ok(encoded.and_then(|bytes| part.encoding.decode(bytes)).filter(|bytes| bytes.len() <= max_bytes))
-    }
-
     /// A whole mail, cut at `max_bytes`. `None` if it is gone.
     pub async fn mail(&mut self, uid: u32, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        self.section(uid, "", max_bytes.min(BODY_MAX_BYTES)).await
+        let (mut found, max_bytes) = (None, max_bytes.min(BODY_MAX_BYTES));
+        let note = |line: &[u8]| {
+            let fetched = Fetched::read(line).filter(|fetched| fetched.number("UID") == Some(uid));
+            if let Some(body) = fetched.as_ref().and_then(Fetched::body) {
+                found = Some(body[..body.len().min(max_bytes)].to_vec());
+            }
+        };
+        let command = format!("UID FETCH {uid} (UID BODY.PEEK[]<0.{max_bytes}>)");
+        self.0.ask(&command, max_bytes + RESPONSE_MAX_BYTES, note).await?;
+        Ok(found)
     }
 
     /// Leaves a copy of a sent mail in Sent, unless the provider did. Returns whether there is such a folder.
@@ -229,19 +229,6 @@ impl Imap {
         uids.sort_unstable();
         uids.dedup();
         Ok(uids)
-    }
-
-    async fn section(&mut self, uid: u32, section: &str, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        let mut found = None;
-        let note = |line: &[u8]| {
-            let fetched = Fetched::read(line).filter(|fetched| fetched.number("UID") == Some(uid));
-            if let Some(body) = fetched.as_ref().and_then(Fetched::body) {
-                found = Some(body[..body.len().min(max_bytes)].to_vec());
-            }
-        };
-        let command = format!("UID FETCH {uid} (UID BODY.PEEK[{section}]<0.{max_bytes}>)");
-        self.0.ask(&command, max_bytes + RESPONSE_MAX_BYTES, note).await?;
-        Ok(found)
     }
 }
 

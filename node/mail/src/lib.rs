@@ -15,7 +15,7 @@ mod tls;
 pub use self::{
     account::{Account, Password, Security, Server, Service, is_address, is_user},
     error::Error,
-    imap::{Encoding, Examined, Folder, Head, Imap, Part, Role},
+    imap::{Examined, Folder, Head, Imap, Role},
     limits::BATCH_MAX,
     smtp::{Smtp, send},
     tls::is_authority,

@@ -26,9 +26,8 @@ pub const COMMAND_MAX_BYTES: usize = 256 << 20;
 pub const DEPTH_MAX: usize = 32;
 /// How many values one response may have. A part of a mail has about twenty.
 pub const VALUES_MAX: usize = 20_000;
-pub const PARTS_MAX: usize = 100;
 pub const FOLDERS_MAX: usize = 5_000;
-/// The name of a folder or file, or a media type.
+/// The name of a folder.
 pub const NAME_MAX_BYTES: usize = 1_000;
 /// How much of a server's refusal is shown.
 pub const SAID_MAX_CHARS: usize = 200;

@@ -2,6 +2,8 @@
 //!
 //! The commands are given one by one, since only so can "surely not sent" be told from "maybe sent".
 
+mod transport;
+
 use std::{error::Error as _, io, net::Ipv4Addr};
 
 use lettre::{
@@ -17,9 +19,8 @@ use lettre::{
 use tokio::time::timeout;
 
 use crate::{
-    Account, Error, Security, is_address,
+    Account, Error, is_address,
     limits::{COMMAND_WITHIN, GOODBYE_WITHIN, LOGIN_WITHIN, SILENCE_MAX},
-    tls,
 };
 
 /// Recipients can read this name, so it is not the computer's.
@@ -77,16 +78,9 @@ impl Smtp {
 
 async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let server = account.smtp.as_ref().ok_or(Error::Unreachable)?;
-    let tls = tls::for_smtp(&server.host, account.ca.as_deref())?;
-    let at_once = (server.security == Security::Tls).then(|| tls.clone());
-    let connecting = AsyncSmtpConnection::connect_tokio1((&*server.host, server.port), None, &HELLO, at_once, None);
+    let transport = Box::new(transport::open(server, account.ca.as_deref()).await?);
+    let connecting = AsyncSmtpConnection::connect_with_transport(transport, &HELLO);
     let mut connection = connecting.await.map_err(|error| breakdown(&error))?;
-    if connection.can_starttls() {
-        connection.starttls(tls, &HELLO).await.map_err(|error| breakdown(&error))?;
-    }
-    if !connection.is_encrypted() {
-        return Err(Error::NoTls);
-    }
     let offers = connection.server_info();
     if offers.get_auth_mechanism(&MECHANISMS).is_none() {
         let has_oauth = offers.supports_auth_mechanism(Mechanism::Xoauth2);

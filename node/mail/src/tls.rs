@@ -2,10 +2,15 @@
 
 use std::sync::Arc;
 
-use lettre::transport::smtp::client::{Certificate, CertificateStore, TlsParameters};
 use rustls::{
-    ClientConfig, RootCertStore,
-    pki_types::{CertificateDer, ServerName, pem::PemObject},
+    ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
+    client::{
+        WebPkiServerVerifier,
+        danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
+        verify_server_name,
+    },
+    pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
+    server::ParsedCertificate,
 };
 use rustls_platform_verifier::BuilderVerifierExt;
 use tokio::net::TcpStream;
@@ -28,10 +33,17 @@ fn roots(pem: &str) -> Option<RootCertStore> {
 }
 
 pub async fn handshake(stream: TcpStream, host: &str, ca: Option<&str>) -> Result<TlsStream<TcpStream>, Error> {
-    let builder = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
+    let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+    let builder = ClientConfig::builder_with_provider(Arc::clone(&provider));
     let builder = builder.with_safe_default_protocol_versions().map_err(|_| Error::NoTls)?;
     let builder = match ca {
-        Some(pem) => builder.with_root_certificates(roots(pem).ok_or(Error::Untrusted)?),
+        Some(pem) => {
+            let roots = Arc::new(roots(pem).ok_or(Error::Untrusted)?);
+            let chains = WebPkiServerVerifier::builder_with_provider(roots, provider).build();
+            let named = CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect();
+            let verifier = OwnTrust { chains: chains.map_err(|_| Error::Untrusted)?, named };
+            builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier))
+        }
         None => builder.with_platform_verifier().map_err(|_| Error::Untrusted)?,
     };
     let name = ServerName::try_from(host.to_owned()).map_err(|_| Error::Unreachable)?;
@@ -39,12 +51,94 @@ pub async fn handshake(stream: TcpStream, host: &str, ca: Option<&str>) -> Resul
     connector.connect(name, stream).await.map_err(|error| Error::of_handshake(&error))
 }
 
-/// The same trust as in [`handshake`], for lettre.
-pub fn for_smtp(host: &str, ca: Option<&str>) -> Result<TlsParameters, Error> {
-    let mut builder = TlsParameters::builder(host.to_owned());
-    if let Some(pem) = ca {
-        let authority = Certificate::from_pem(pem.as_bytes()).map_err(|_| Error::Untrusted)?;
-        builder = builder.certificate_store(CertificateStore::None).add_root_certificate(authority);
+/// Trusts what the mailbox's own authorities signed, and a server that presents one of those very certificates.
+///
+/// Proton Bridge signs its own certificate and marks it as an authority, which a chain may not begin with.
+#[derive(Debug)]
+struct OwnTrust {
+    chains: Arc<WebPkiServerVerifier>,
+    named: Vec<CertificateDer<'static>>,
+}
+
+impl ServerCertVerifier for OwnTrust {
+    fn verify_server_cert(
+        &self,
+        presented: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        name: &ServerName<'_>,
+        ocsp: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, rustls::Error> {
+        match self.chains.verify_server_cert(presented, intermediates, name, ocsp, now) {
+            // An expired certificate fails earlier, with an error of its own.
+            Err(rustls::Error::InvalidCertificate(rustls::CertificateError::Other(_)))
+                if self.named.contains(presented) =>
+            {
+                verify_server_name(&ParsedCertificate::try_from(presented)?, name)?;
+                Ok(ServerCertVerified::assertion())
+            }
+            outcome => outcome,
+        }
     }
-    builder.build_rustls().map_err(|_| Error::Untrusted)
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        self.chains.verify_tls12_signature(message, certificate, signature)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        self.chains.verify_tls13_signature(message, certificate, signature)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.chains.supported_verify_schemes()
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use rustls::{ServerConfig, pki_types::PrivateKeyDer};
+    use tokio::net::TcpListener;
+    use tokio_rustls::TlsAcceptor;
+
+    use super::*;
+
+    /// A key and a certificate that signs itself and is marked as an authority, as Proton Bridge makes them.
+    fn bridge() -> Option<(String, String)> {
+        let words = "req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 -keyout - \
+            -addext basicConstraints=critical,CA:TRUE -addext subjectAltName=IP:127.0.0.1";
+        let made = std::process::Command::new("openssl").args(words.split_whitespace()).output().ok()?;
+        let mut key = String::from_utf8(made.stdout).ok()?;
+        let certificate = key.split_off(key.find("-----BEGIN CERTIFICATE")?);
+        Some((key, certificate))
+    }
+
+    #[tokio::test]
+    async fn a_server_may_present_the_very_certificate_that_was_named_and_no_other() {
+        let Some(((key, own), (_, other))) = bridge().zip(bridge()) else { return eprintln!("skipped: no openssl") };
+        let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
+        let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+        let chain = vec![CertificateDer::from_pem_slice(own.as_bytes()).unwrap()];
+        let config = config.with_single_cert(chain, PrivateKeyDer::from_pem_slice(key.as_bytes()).unwrap()).unwrap();
+        let (acceptor, listener) =
+            (TlsAcceptor::from(Arc::new(config)), TcpListener::bind("127.0.0.1:0").await.unwrap());
+        for (host, ca, expected) in [
+            ("127.0.0.1", &own, None),
+            ("127.0.0.1", &other, Some(Error::Untrusted)),
+            ("localhost", &own, Some(Error::Untrusted)),
+        ] {
+            let stream = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+            let serving = acceptor.accept(listener.accept().await.unwrap().0);
+            assert_eq!(tokio::join!(handshake(stream, host, Some(ca)), serving).0.err(), expected, "{host}");
+        }
+    }
 }

@@ -23,10 +23,12 @@ help-documents-correct-category = What it is: bill, credit_note or other
 help-documents-correct-direct-debit = Whether the company takes the money by direct debit
 help-documents-paid = Marks a bill as paid
 help-documents-paid-by = The payment, by its record in allod payments --json
-help-documents-paid-undo = Mark it as unpaid: the payment shown isn’t for this bill
+help-documents-paid-undo = Mark it as unpaid, or with --by, say that one payment isn’t for this bill
 help-documents-confirm = Confirms the sender and bank account on a bill you’ve checked
 help-documents-confirm-undo = Undo what you confirmed about this sender
 help-documents-accept = Adds documents that arrived while you were lending all your documents
+help-documents-join = Says that a document is about the same bill as another, or without one, that it’s a separate bill
+help-documents-join-other = The other document’s id
 
 ## Labels.
 
@@ -39,6 +41,8 @@ documents-label-sender = Sent from
 documents-label-received = Received
 documents-label-amount = Amount
 documents-label-payable = Left to pay
+documents-label-vat = VAT
+documents-label-papers = Documents and payments
 documents-label-currency = Currency
 documents-label-date = Date
 documents-label-due = Due
@@ -52,12 +56,20 @@ documents-label-payment = Payment
 documents-category-bill = Bill
 documents-category-credit_note = Credit note
 documents-category-other = Other document
+documents-category-reminder = Reminder
+documents-category-correction = Corrected bill
+documents-category-announcement = Bill by email
+documents-category-price_notice = Price change
+documents-category-unread = Not read
+documents-refund = Refund
 documents-direct_debit-false = No
 documents-direct_debit-true = Yes
 documents-no-seller = an unknown seller
 documents-guessed = { $value } (guessed)
-documents-from = { $category ->
+documents-from = { $sort ->
         [credit_note] Credit note from { $name }
+        [reminder] Reminder from { $name }
+        [correction] Corrected bill from { $name }
        *[other] Bill from { $name }
     }
 page-kind-waiting_document = Waiting documents
@@ -81,15 +93,48 @@ documents-was-debited = { $guesses ->
     }
 documents-not-due-unconfirmed = It isn’t shown as due because its sender isn’t confirmed. Confirm the bill, or enter its due date yourself.
 documents-not-due-no-amount = It isn’t shown as due because it has no amount.
-documents-not-due-old = It’s no longer shown as due because its due date was more than 60 days ago.
+documents-not-due-old = It’s no longer shown as due because its due date was too long ago.
 documents-open = Allod can’t tell whether it’s been paid.
-documents-left = Left to pay: { $payable }.
+documents-left = Left to pay: { $left }.
+documents-left-of = { $left } left to pay, on a bill of { $amount }
+documents-due-back = { $left } is due back to you, unless it’s been taken off another bill.
+documents-settled = Nothing is left to pay or to get back.
+documents-cancelled = A credit note cancelled it.
+documents-discount = With the early payment discount, it’s { $discounted } until { $day }.
+documents-reminded = A reminder came after that, on { $day }. Check that the payment arrived.
+documents-maybe-part = It may be about a bill you already have: { $other }, { $other_day }, { $other_amount }.
+documents-price-notice = { $prices ->
+        [0] This email seems to announce a higher price.
+        [1] It looks like the price is going up to { $amount }.
+       *[other] It looks like the price is going up from { $former } to { $amount }.
+    }{ $days ->
+        [0] {""}
+       *[other] {" "}It starts on { $start }.
+    }
+documents-unread-mail = This email may contain a bill, but Allod couldn’t read one. Look for it in your mailbox.
+documents-unread-file = This file may be a bill, but Allod couldn’t read its amount. You can enter it yourself.
+documents-is-part = Yes, it’s the same bill
+documents-is-not-part = No, it’s a separate bill
+documents-see-other = See the other bill
+documents-part-of = This document belongs to a bill.
+documents-see-bill = See the bill
+documents-separate = It’s about a different bill
+documents-joined = They’re now shown as one bill.
+documents-separated = It’s shown as a separate bill.
+documents-join-next = If it’s the same bill: allod documents join { $id } { $other }. If not: allod documents join { $id }
+node-documents-not-joined = Only two different bills, reminders or credit notes in the same currency can be joined.
+    .try = allod documents correct ID --category bill
+documents-mark-settled = Mark as settled
+documents-not-its-payment = Not for this bill
+documents-its-text = What the document says
+documents-no-text = Allod found no text in it. It may be a scan.
+documents-text-cut = The rest is in the original.
 documents-paid-on = Paid on { $paid }.
 documents-paid-marked = You marked it as paid.
 documents-paid-itself = The bill says it’s been paid. Left to pay: { $payable }.
 documents-maybe-paid = { $payees ->
-        [0] A payment for the same amount on { $paid } may have settled it.
-       *[other] A payment for the same amount to { $payee } on { $paid } may have settled it.
+        [0] A payment of { $payment } on { $paid } may have settled it.
+       *[other] A payment of { $payment } to { $payee } on { $paid } may have settled it.
     }
 documents-noted-paid = The bill from { $name } is marked as paid.
 documents-noted-unpaid = Noted: the bill from { $name } wasn’t paid that way.
@@ -103,6 +148,10 @@ documents-see-payment = See the payment
 
 documents-warning-unconfirmed = Your email provider didn’t confirm who sent this.
 documents-warning-never-paid = Allod has no record of a payment to { $sender }, and you’ve never confirmed this sender.
+documents-warning-new-sender = You’ve never confirmed that { $sender } belongs to the company you paid.
+documents-short-new-sender = sender not checked
+documents-warning-shop = This comes from a connected company that calls itself { $name }. Other bills in that name came from someone else.
+documents-warning-shop-account = You’ve never paid or confirmed the bank account on this bill.
 documents-warning-unknown-sender = You’ve paid { $name }, but never confirmed that { $sender } belongs to it.
 documents-warning-account = The bank account is different from the one Allod has for { $name }.
 documents-warning-no-account = Allod can’t read a bank account on this bill, although { $name } gave one on another bill.
@@ -118,6 +167,7 @@ documents-short-never-paid = new payee
 documents-short-unknown-sender = unknown sender
 documents-short-account = different bank account
 documents-short-paid = yes
+documents-short-maybe-part = may be a duplicate
 documents-confirm-open = I’ve checked this bill
 documents-confirm-sender = { $accounts ->
         [0] You confirm that { $sender } belongs to a company you deal with. Its bills will no longer show a warning, unless they give a new bank account.
@@ -201,12 +251,19 @@ documents-corrected = The details have been saved.
 
 ## Today.
 
-documents-news-new = { $category ->
+documents-news-new = { $sort ->
         [credit_note] New credit note from { $name }
+        [reminder] Reminder from { $name }
+        [correction] Corrected bill from { $name }
        *[other] New bill from { $name }
     }
 documents-news-due = A bill from { $name } is due
 documents-news-check = Check a bill from { $sender }
+documents-news-price = { $name } may be raising its price
+documents-news-unread = An email from { $name } may contain a bill
+documents-news-back = { $name } owes you money
+documents-news-reminded = { $name } sent a reminder for a bill that looks paid
+documents-news-sent-by = Sent by { $sender }.
 documents-news-more-due = { $count ->
         [one] One more bill is due
        *[other] { $count } more bills are due

@@ -23,10 +23,12 @@ help-documents-correct-category = Ce que c’est : bill, credit_note ou other
 help-documents-correct-direct-debit = Si l’entreprise prélève le montant
 help-documents-paid = Marque une facture comme payée
 help-documents-paid-by = Le paiement, par sa fiche dans allod payments --json
-help-documents-paid-undo = Elle n’est pas payée, et le paiement affiché n’est pas le sien
+help-documents-paid-undo = Elle n’est pas payée ; avec --by, ce paiement n’est pas le sien
 help-documents-confirm = Confirme l’expéditeur et le compte bancaire d’une facture que vous avez vérifiée
 help-documents-confirm-undo = Annuler ce que vous avez confirmé sur cet expéditeur
 help-documents-accept = Ajoute les documents arrivés pendant que vous prêtiez tous vos documents
+help-documents-join = Indique qu’un document concerne la même facture qu’un autre ; sans cet autre, que c’est une facture à part
+help-documents-join-other = L’identifiant de l’autre document
 
 ## Labels.
 
@@ -39,6 +41,8 @@ documents-label-sender = Envoyé par
 documents-label-received = Reçu le
 documents-label-amount = Montant
 documents-label-payable = Reste à payer
+documents-label-vat = TVA
+documents-label-papers = Documents et paiements
 documents-label-currency = Devise
 documents-label-date = Date
 documents-label-due = Échéance
@@ -52,12 +56,20 @@ documents-label-payment = Paiement
 documents-category-bill = Facture
 documents-category-credit_note = Avoir
 documents-category-other = Autre document
+documents-category-reminder = Relance
+documents-category-correction = Facture rectificative
+documents-category-announcement = Facture annoncée par e-mail
+documents-category-price_notice = Changement de prix
+documents-category-unread = Non lu
+documents-refund = Remboursement
 documents-direct_debit-false = Non
 documents-direct_debit-true = Oui
 documents-no-seller = Vendeur inconnu
 documents-guessed = { $value } (deviné)
-documents-from = { $category ->
+documents-from = { $sort ->
         [credit_note] { $name } : avoir
+        [reminder] { $name } : relance
+        [correction] { $name } : facture rectificative
        *[other] { $name } : facture
     }
 page-kind-waiting_document = Documents en attente
@@ -81,15 +93,48 @@ documents-was-debited = { $guesses ->
     }
 documents-not-due-unconfirmed = Elle n’est pas affichée comme à payer, car son expéditeur n’est pas confirmé. Confirmez la facture, ou saisissez vous-même son échéance.
 documents-not-due-no-amount = Elle n’est pas affichée comme à payer, car elle n’a pas de montant.
-documents-not-due-old = Elle n’est plus affichée comme à payer, car son échéance remonte à plus de 60 jours.
+documents-not-due-old = Elle n’est plus affichée comme à payer, car son échéance est trop ancienne.
 documents-open = Allod ne sait pas si elle est payée.
-documents-left = Reste à payer : { $payable }.
+documents-left = Reste à payer : { $left }.
+documents-left-of = { $left } à payer, sur une facture de { $amount }
+documents-due-back = Il vous revient { $left }, sauf si cette somme a été déduite d’une autre facture.
+documents-settled = Il ne reste rien à payer ni à récupérer.
+documents-cancelled = Un avoir l’a annulée.
+documents-discount = Avec l’escompte, elle est de { $discounted } jusqu’au { $day }.
+documents-reminded = Une relance est arrivée ensuite, le { $day }. Vérifiez que le paiement a bien été reçu.
+documents-maybe-part = Ce document concerne peut-être une facture que vous avez déjà : { $other }, { $other_day }, { $other_amount }.
+documents-price-notice = { $prices ->
+        [0] Cet e-mail semble annoncer une hausse de prix.
+        [1] Le prix semble passer à { $amount }.
+       *[other] Le prix semble passer de { $former } à { $amount }.
+    }{ $days ->
+        [0] {""}
+       *[other] {" "}À partir du { $start }.
+    }
+documents-unread-mail = Cet e-mail contient peut-être une facture, mais Allod n’a pas pu la lire. Cherchez-le dans votre boîte mail.
+documents-unread-file = Ce fichier est peut-être une facture, mais Allod n’a pas pu en lire le montant. Vous pouvez le saisir.
+documents-is-part = Oui, c’est la même facture
+documents-is-not-part = Non, c’est une autre facture
+documents-see-other = Voir l’autre facture
+documents-part-of = Ce document fait partie d’une facture.
+documents-see-bill = Voir la facture
+documents-separate = Il concerne une autre facture
+documents-joined = Ils forment désormais une seule facture.
+documents-separated = Ce document est une facture à part.
+documents-join-next = Si c’est la même facture : allod documents join { $id } { $other }. Sinon : allod documents join { $id }
+node-documents-not-joined = Seuls deux factures, relances ou avoirs distincts, dans la même devise, peuvent être réunis.
+    .try = allod documents correct ID --category bill
+documents-mark-settled = Marquer comme réglé
+documents-not-its-payment = Pas pour cette facture
+documents-its-text = Le texte du document
+documents-no-text = Allod n’y a trouvé aucun texte. C’est peut-être un document numérisé.
+documents-text-cut = La suite est dans l’original.
 documents-paid-on = Payée le { $paid }.
 documents-paid-marked = Vous l’avez marquée comme payée.
 documents-paid-itself = Elle porte la mention « payée ». Reste à payer : { $payable }.
 documents-maybe-paid = { $payees ->
-        [0] Un paiement du même montant, le { $paid }, l’a peut-être réglée.
-       *[other] Un paiement du même montant à { $payee }, le { $paid }, l’a peut-être réglée.
+        [0] Un paiement de { $payment }, le { $paid }, l’a peut-être réglée.
+       *[other] Un paiement de { $payment } à { $payee }, le { $paid }, l’a peut-être réglée.
     }
 documents-noted-paid = { $name } : la facture est marquée comme payée.
 documents-noted-unpaid = { $name } : c’est noté, la facture n’a pas été payée ainsi.
@@ -102,11 +147,15 @@ documents-see-payment = Voir le paiement
 ## Warnings.
 
 documents-warning-unconfirmed = Votre messagerie n’a pas confirmé qui l’a envoyé.
-documents-warning-never-paid = Allod ne connaît aucun paiement à { $sender }, et vous ne l’avez jamais confirmé.
+documents-warning-never-paid = Allod ne connaît aucun paiement à { $sender }, et vous n’avez jamais confirmé cet expéditeur.
+documents-warning-new-sender = Vous n’avez jamais confirmé que { $sender } appartient à l’entreprise que vous avez payée.
+documents-short-new-sender = expéditeur non vérifié
+documents-warning-shop = Elle vient d’une entreprise reliée qui se nomme { $name }. D’autres factures à ce nom sont venues d’un autre expéditeur.
+documents-warning-shop-account = Vous n’avez jamais payé ni confirmé le compte bancaire de cette facture.
 documents-warning-unknown-sender = Vous avez déjà payé { $name }, mais jamais confirmé que l’expéditeur { $sender } lui appartient.
 documents-warning-account = Le compte bancaire n’est pas celui qu’Allod connaît pour { $name }.
 documents-warning-no-account = Allod ne lit aucun compte bancaire sur cette facture, alors que l’entreprise { $name } en indiquait un sur une autre.
-documents-warning-unknown-account = N’importe qui peut écrire { $name } sur un fichier, et vous n’avez jamais payé ni confirmé le compte bancaire de celui-ci.
+documents-warning-unknown-account = N’importe qui peut établir une facture au nom de { $name }, et vous n’avez jamais payé ni confirmé le compte bancaire de celle-ci.
 documents-warning-new-account = Vous n’avez jamais payé ni confirmé le compte bancaire de cette facture. Un e-mail envoyé par { $sender } ne prouve pas que ce compte appartient à l’entreprise { $name }.
 documents-warning-look-alike = Le nom ressemble à celui d’une entreprise que vous payez, ou dont les factures viennent d’une autre adresse. Rien ne montre que l’expéditeur { $sender } lui appartient.
 documents-short-no-account = compte bancaire absent
@@ -118,6 +167,7 @@ documents-short-never-paid = bénéficiaire inconnu
 documents-short-unknown-sender = expéditeur inconnu
 documents-short-account = autre compte bancaire
 documents-short-paid = oui
+documents-short-maybe-part = peut-être un doublon
 documents-confirm-open = J’ai vérifié cette facture
 documents-confirm-sender = { $accounts ->
         [0] Vous confirmez que l’expéditeur { $sender } appartient à une entreprise que vous connaissez. Ses factures n’auront plus d’avertissement, sauf avec un nouveau compte bancaire.
@@ -201,12 +251,19 @@ documents-corrected = Les informations sont enregistrées.
 
 ## Today.
 
-documents-news-new = { $category ->
+documents-news-new = { $sort ->
         [credit_note] { $name } : nouvel avoir
+        [reminder] { $name } : relance
+        [correction] { $name } : facture rectificative
        *[other] { $name } : nouvelle facture
     }
 documents-news-due = { $name } : une facture est à payer
 documents-news-check = { $sender } : une facture est à vérifier
+documents-news-price = { $name } : le prix va peut-être augmenter
+documents-news-unread = { $name } : un e-mail contient peut-être une facture
+documents-news-back = { $name } vous doit de l’argent
+documents-news-reminded = { $name } : une relance pour une facture qui semble payée
+documents-news-sent-by = Envoyé par { $sender }.
 documents-news-more-due = { $count ->
         [one] Une autre facture est à payer
        *[other] { $count } autres factures sont à payer

@@ -68,6 +68,7 @@ wishes-unpriced-two-clocks = It mixes your meter’s hours with hours in a diffe
 wishes-unpriced-out-of-range = Its figures or your readings are too high to be realistic.
 wishes-estimated-few-days = Energy costs are estimates: your readings cover less than a year, so they were scaled up.
 wishes-estimated-coarse-readings = Daily readings were spread evenly across the day to estimate the cost.
+wishes-estimated-cut-readings = The cost is an estimate: a rate starts or ends partway through some of your readings.
 wishes-estimated-typed-usage = Energy costs are estimates, based on the yearly usage you entered, spread evenly over day and night.
 wishes-offer-current = This is your current deal.
 wishes-offer-previous = This was your deal before you switched.

@@ -68,6 +68,7 @@ wishes-unpriced-two-clocks = Elle mêle les heures de votre compteur et celles d
 wishes-unpriced-out-of-range = Ses chiffres, ou vos relevés, sont trop grands pour être vrais.
 wishes-estimated-few-days = Le coût de l’énergie est une estimation : vos relevés couvrent moins d’un an, et ont été extrapolés.
 wishes-estimated-coarse-readings = Pour estimer le coût, les relevés journaliers ont été répartis également sur les heures.
+wishes-estimated-cut-readings = Le coût est une estimation : un tarif commence ou finit au milieu de certains de vos relevés.
 wishes-estimated-typed-usage = Le coût de l’énergie est une estimation, d’après la consommation annuelle que vous avez indiquée, répartie également sur toutes les heures.
 wishes-offer-current = C’est votre contrat actuel.
 wishes-offer-previous = C’était votre contrat avant le changement.

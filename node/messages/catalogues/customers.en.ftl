@@ -131,6 +131,7 @@ downloads-forgotten = Noted. That file is no longer listed.
 downloads-forgotten-partly = Noted. Some customers can’t be reached right now, so that file may be listed again later. If it is, confirm again that it’s gone.
 downloads-form = Download for a spreadsheet
 downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it will see that you downloaded their data. If any of them takes it back, you must delete the file. The Today page will show you which one.
+downloads-zeros = If you open the file with a double-click, a spreadsheet drops the first 0 of a postcode and the + of a phone number. Import it instead, with those columns as text.
 downloads-form-names = The file contains names and customer numbers, but no lent values. To include values, choose a purpose above. If you erase one of these customers, the Today page will show you which file to delete.
 downloads-form-do = { $count ->
         [one] Download this customer (CSV)

@@ -132,6 +132,7 @@ downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
 downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
 downloads-form = Télécharger pour un tableur
 downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client qui y figure verra que vous avez téléchargé ses données. Dès que l’un d’eux les reprend, vous devez supprimer le fichier, et la page Aujourd’hui vous le rappelle.
+downloads-zeros = Si vous ouvrez le fichier d’un double clic, le tableur retire le premier 0 des codes postaux et le + des numéros de téléphone. Importez-le plutôt, avec ces colonnes au format texte.
 downloads-form-names = Le fichier contient les noms et les numéros de client, sans aucune valeur prêtée. Pour y mettre les valeurs, choisissez plus haut pour quoi vous en avez besoin. Si vous effacez un de ces clients, la page Aujourd’hui indique le fichier à supprimer.
 downloads-form-do = { $count ->
         [one] Télécharger ce client (CSV)

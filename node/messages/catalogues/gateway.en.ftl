@@ -111,6 +111,11 @@ systems-column-rights = Replies to requests
 systems-column-webhook = Webhook
 systems-yes = yes
 systems-no = no
+systems-webhook-redirects = failing: it redirects ({ $status }); use the final address
+systems-webhook-fails = failing: { $status ->
+    [0] no answer
+   *[other] it answers { $status }
+ }
 gateway-label = Gateway
 gateway-runs = Your programs call { $url }
 demo-customer-runs =

@@ -111,6 +111,11 @@ systems-column-rights = Répond aux demandes
 systems-column-webhook = Webhook
 systems-yes = oui
 systems-no = non
+systems-webhook-redirects = en échec : il redirige ({ $status }) ; donnez l’adresse finale
+systems-webhook-fails = en échec : { $status ->
+    [0] pas de réponse
+   *[other] il répond { $status }
+ }
 gateway-label = Passerelle
 gateway-runs = Vos logiciels appellent { $url }
 demo-customer-runs =

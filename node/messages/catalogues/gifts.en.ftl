@@ -48,6 +48,11 @@ page-gifts-gave = { $peer } gave you { $count ->
         [one] one record
        *[other] { $count } records
     }: { $kind }
+page-gifts-billed = { $peer } sent you { $count ->
+        [one] a bill
+       *[other] { $count } bills
+    }
+page-gifts-if-yes-bills = <b>If you say yes,</b> these and any future ones will count as your bills. That doesn’t pay them, or mean that you agree with them.
 page-gifts-notice = { $peer } gave you something
 page-gifts-apart = None of it counts as yours until you say yes.
 page-gifts-look = Review it

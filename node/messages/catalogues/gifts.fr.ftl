@@ -48,6 +48,11 @@ page-gifts-gave = { $peer } vous a donné { $count ->
         [one] une fiche
        *[other] { $count } fiches
     } : { $kind }
+page-gifts-billed = { $peer } vous a envoyé { $count ->
+        [one] une facture
+       *[other] { $count } factures
+    }
+page-gifts-if-yes-bills = <b>Si vous dites oui,</b> ces factures et les suivantes comptent parmi les vôtres. Cela ne les paie pas, et ne veut pas dire que vous les acceptez.
 page-gifts-notice = { $peer } vous a donné quelque chose
 page-gifts-apart = Rien n’est pris en compte sans votre accord.
 page-gifts-look = Voir et décider

@@ -56,7 +56,7 @@ node-import-unsure = Nothing was imported from this table: { $topic ->
     [counterparty] it isn’t clear which column says who was paid
     [amount] it isn’t clear which column is the amount
     [credit] it isn’t clear which way the money goes
-    [direction] it isn’t clear which way the money goes
+    [direction] it isn’t clear which rows are going out and which are coming in
     [out] it isn’t clear which words mean that you paid
     [signs] it isn’t clear which way the money goes
     [credits] there’s a minus sign in the column for money in
@@ -64,6 +64,9 @@ node-import-unsure = Nothing was imported from this table: { $topic ->
     [unit] its amounts may be in cents
     [fee] it isn’t clear whether its amounts include fees
     [currency] it isn’t clear which column is the currency
+    [supply] it isn’t clear whether these readings are for electricity, gas or water
+    [values] its numbers may be running totals from the meter
+    [measure] it doesn’t give the unit of its readings
    *[other] you asked to see it first
  }.
     .try = allod import FILE --ask in a terminal; or check its map, save it as map.toml, and add --map map.toml
@@ -176,6 +179,38 @@ table-answers-fee =
     Yes, it is included.
     No, I paid the fee on top.
 table-ask-currency = Which column shows the currency of that amount?
+table-ask-reading-date = Which column says when each reading was taken?
+table-ask-reading-amount = Which column has the readings?
+table-ask-reading-direction = Is there a column that says whether energy was used or exported?
+table-ask-reading-out = Which of these mean energy you used? The others count as exported.
+table-ask-supply = What do these readings measure?
+table-answers-supply = 
+    Electricity you used
+    Electricity you exported
+    Gas
+    Water
+table-ask-values = What does each number show?
+table-answers-values = 
+    How much was used in that period
+    The running total on the meter
+table-ask-measure = What unit are the readings in?
+table-answers-measure = 
+    kWh
+    Wh
+    Cubic metres
+    Litres
+    Average power in kW
+    Average power in W
+table-readings = { $what }{ $guesses ->
+    [0] :
+   *[other] {" "}(guessed, as the file doesn’t say):
+ } { $amount } { $days ->
+    [1] on { $from }
+   *[other] from { $from } to { $to }
+ }
+node-import-contradicts = Nothing was imported: this file disagrees with { $changed } of the { $known } values of “{ $field }” that Allod already has for the same records. For example, { $now } would become { $then }.
+    .try = check that it’s the right file; to replace those values, use the same command with --yes
+import-replace-ask = Replace them with the values in this file?
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] company
@@ -515,6 +550,10 @@ import-skip-batch-parts = a batch has { $parts } payments; the full amount count
 import-skip-unsigned-debits = this debit has no minus sign, like all the debits in this file; they count as money out. Please check the signs
 import-skip-corrects = this replaces or cancels the payment "{ $identifier }", which isn’t in this file; if you have that payment, remove it
 import-skip-between-readings = this falls between two regular readings that already cover that time
+import-skip-not-energy = this isn’t a reading of energy or water used
+import-skip-column-not-counted = the column “{ $column }” is kept, but its numbers aren’t counted
+import-skip-other-meter = this is from another meter, which may measure something else; put each meter in its own file
+import-skip-counter-fell = the meter shows less here than before, so this isn’t counted
 import-skip-no-table = this has no table that Allod recognises
 import-file-read = { $name }: { $count ->
     [one] 1 record
@@ -572,14 +611,14 @@ help-import-me = Save your own card from the file as contact/me
 help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod imports lists the ids
-help-import-yes = Also change details that you lend
+help-import-yes = Also change details that you lend, and replace values that the file contradicts
 help-import-more = Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
 help-imports = Lists the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]
 help-import-how = Show where to get these files: bank, contacts, energy, calendar, orders, health or mail
 help-import-kind = Create records of this kind
 help-import-map = Read what the columns mean from this file, and remember it for similar tables
-help-import-ask = Show how a table of payments is read, and let me correct it first
+help-import-ask = Show how a table of payments or readings is read, and let me correct it first
 help-import-about = The column that identifies each row’s customer: their account, a name you typed, or their id
 help-export = Exports your own records, but not what’s lent to you
 help-export-format = zip holds everything, json everything except original files, vcard contacts, ics events, csv one kind [default: based on the file name, otherwise json]

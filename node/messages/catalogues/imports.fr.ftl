@@ -56,7 +56,7 @@ node-import-unsure = Ce tableau n’a pas été importé : { $topic ->
     [counterparty] on ne voit pas quelle colonne dit qui a été payé
     [amount] on ne voit pas quelle colonne donne le montant
     [credit] on ne voit pas dans quel sens va l’argent
-    [direction] on ne voit pas dans quel sens va l’argent
+    [direction] on ne voit pas quelles lignes sont des sorties ou des entrées
     [out] on ne voit pas quels mots désignent une dépense
     [signs] on ne voit pas dans quel sens va l’argent
     [credits] la colonne des sommes reçues contient un signe moins
@@ -64,9 +64,12 @@ node-import-unsure = Ce tableau n’a pas été importé : { $topic ->
     [unit] ses montants sont peut-être en centimes
     [fee] on ne voit pas si les montants comprennent les frais
     [currency] on ne voit pas quelle colonne donne la devise
+    [supply] on ne voit pas si ces relevés concernent l’électricité, le gaz ou l’eau
+    [values] ses nombres sont peut-être les index du compteur
+    [measure] il n’indique pas l’unité de ses relevés
    *[other] vous avez demandé à le voir d’abord
  }.
-    .try = allod import FICHIER --ask dans un terminal ; ou vérifier sa description, l’enregistrer sous map.toml et ajouter --map map.toml
+    .try = allod import FICHIER --ask dans un terminal ; ou vérifiez sa description, enregistrez-la sous map.toml et ajoutez --map map.toml
 cli-table-unreadable = Allod ne trouve dans ce tableau aucune date ou aucun montant qu’il sache lire.
     .try = allod import FICHIER --kind document, si ce ne sont pas des paiements ; sinon indiquer date_format dans un fichier pour --map
 node-import-no-column = Le tableau n’a pas de colonne « { $column } ».
@@ -174,6 +177,38 @@ table-answers-fee =
     Oui, ils sont compris.
     Non, j’ai payé les frais en plus.
 table-ask-currency = Quelle colonne donne la devise de ce montant ?
+table-ask-reading-date = Quelle colonne donne la date de chaque relevé ?
+table-ask-reading-amount = Quelle colonne donne les relevés ?
+table-ask-reading-direction = Une colonne dit-elle si l’énergie a été consommée ou injectée ?
+table-ask-reading-out = Lesquels désignent l’énergie consommée ? Les autres comptent comme injectés.
+table-ask-supply = Que mesurent ces relevés ?
+table-answers-supply = 
+    L’électricité consommée
+    L’électricité injectée
+    Le gaz
+    L’eau
+table-ask-values = Que représente chaque nombre ?
+table-answers-values = 
+    La consommation de la période
+    L’index du compteur
+table-ask-measure = Dans quelle unité sont les relevés ?
+table-answers-measure = 
+    kWh
+    Wh
+    Mètres cubes
+    Litres
+    Puissance moyenne en kW
+    Puissance moyenne en W
+table-readings = { $what }{ $guesses ->
+    [0] {""}
+   *[other] {" "}(deviné, car le fichier ne le dit pas)
+ } : { $amount } { $days ->
+    [1] le { $from }
+   *[other] du { $from } au { $to }
+ }
+node-import-contradicts = Rien n’a été importé : ce fichier contredit { $changed } des { $known } valeurs « { $field } » qu’Allod a déjà pour les mêmes fiches. Par exemple, { $now } deviendrait { $then }.
+    .try = vérifiez que c’est le bon fichier ; pour remplacer ces valeurs, la même commande avec --yes
+import-replace-ask = Les remplacer par les valeurs de ce fichier ?
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] entreprise
@@ -514,6 +549,10 @@ import-skip-batch-parts = un lot compte { $parts } opérations ; tout son montan
 import-skip-unsigned-debits = est un débit sans signe moins, comme tous ceux du fichier ; ils comptent comme des sorties d’argent. Vérifiez les signes
 import-skip-corrects = remplace ou annule l’opération « { $identifier } », absente de ce fichier ; si vous l’avez déjà, retirez-la
 import-skip-between-readings = tombe entre deux relevés réguliers, qui couvrent déjà ce moment
+import-skip-not-energy = n’est pas un relevé d’énergie ou d’eau
+import-skip-column-not-counted = la colonne « { $column } » est conservée, mais ses nombres ne sont pas comptés
+import-skip-other-meter = vient d’un autre compteur, qui mesure peut-être autre chose ; faites un fichier par compteur
+import-skip-counter-fell = le compteur indique moins qu’avant ; cette ligne n’est pas comptée
 import-skip-no-table = ne contient aucun tableau qu’Allod reconnaisse
 import-file-read = { $name } : { $count ->
     [one] { $count } fiche lue
@@ -571,14 +610,14 @@ help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Code de sortie 1 si quelque chose a été laissé de côté ou retenu
 help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod imports donne les identifiants
-help-import-yes = Modifier aussi les informations que vous prêtez
+help-import-yes = Changer aussi les informations que vous prêtez, et remplacer les valeurs que le fichier contredit
 help-import-more = Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
 help-imports = Liste les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar, orders, health ou mail
 help-import-kind = Créer des fiches de cette catégorie
 help-import-map = Lire le sens des colonnes dans ce fichier, et le retenir pour les tableaux semblables
-help-import-ask = Montrer comment un tableau de paiements est lu, et me laisser corriger d’abord
+help-import-ask = Montrer comment un tableau de paiements ou de relevés est lu, et me laisser le corriger d’abord
 help-import-about = La colonne qui désigne le client de chaque ligne : son compte, un nom saisi par vous ou son identifiant
 help-export = Exporte vos fiches, sans ce qu’on vous prête
 help-export-format = zip contient tout, json tout sauf les originaux, vcard les contacts, ics l’agenda, csv une sorte de fiches [par défaut : selon le nom du fichier, sinon json]

@@ -319,6 +319,7 @@ insights-group-electricity = Electricity
 insights-group-gas = Gas
 insights-group-water = Water
 insights-group-fed-in = Electricity exported
+insights-group-generated = Electricity generated
 insights-group-net = Net electricity
 insights-group-sleep = Sleep
 insights-group-in-bed = Time in bed

@@ -319,6 +319,7 @@ insights-group-electricity = Électricité
 insights-group-gas = Gaz
 insights-group-water = Eau
 insights-group-fed-in = Électricité injectée
+insights-group-generated = Électricité produite
 insights-group-net = Électricité nette
 insights-group-sleep = Sommeil
 insights-group-in-bed = Temps au lit

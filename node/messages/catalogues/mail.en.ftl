@@ -19,7 +19,7 @@ reading-replies = { $replies ->
     [one] One reply to your letters arrived: allod rights
    *[other] { $replies } replies to your letters arrived: allod rights
  }
-reading-unreadable = Allod skipped an email or attachment it couldn’t read ({ $where }).
+reading-unreadable = Allod couldn’t read an email that may contain a bill, or one of its attachments ({ $where }).
 reading-too-large = A file over 32 MiB wasn’t imported, and is still in your mailbox ({ $where }).
 reading-too-many = An email had more than ten attachments, so Allod only imported the first ten ({ $where }).
 reading-no-room = A file wasn’t imported, and is still in your mailbox ({ $where }). Too much has come from its sender, or from all the senders you’ve never paid or confirmed. To make room, remove documents or confirm their senders.

@@ -19,7 +19,7 @@ reading-replies = { $replies ->
     [one] Une réponse à vos lettres est arrivée : allod rights
    *[other] { $replies } réponses à vos lettres sont arrivées : allod rights
  }
-reading-unreadable = Allod n’a pas pu lire un e-mail ou sa pièce jointe, et a continué ({ $where }).
+reading-unreadable = Allod n’a pas pu lire un e-mail qui contient peut-être une facture, ou l’une de ses pièces jointes ({ $where }).
 reading-too-large = Un fichier de plus de 32 Mio n’a pas été importé et reste dans votre boîte mail ({ $where }).
 reading-too-many = Un e-mail a plus de dix pièces jointes : Allod n’a importé que les dix premières ({ $where }).
 reading-no-room = Un fichier n’a pas été importé et reste dans votre boîte mail : son expéditeur, ou tous ceux que vous n’avez jamais payés ni confirmés, en ont trop envoyé ({ $where }). Pour faire de la place, retirez des documents ou confirmez leurs expéditeurs.

@@ -3,8 +3,8 @@
 use std::ops::Deref;
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, Url,
-    is_shared_sender,
+    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, PaperJson,
+    SettlingPaymentJson, Subtype, Url, is_shared_sender,
 };
 use allod_core::finance::days_between;
 use allod_protocol::model::value::Type;
@@ -59,32 +59,85 @@ impl<'w> Worded<'w> {
         let is_old = last.is_some_and(|day| days_between(day, self.locale.day_ahead(0)) > OLD_DAYS);
         let is_paid =
             self.state == BillState::Paid && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
-        let is_credit = self.category == DOCUMENT_CATEGORIES[1];
-        !(self.warnings.is_empty() || is_old || is_paid || is_credit)
+        let is_credit = self.category == DOCUMENT_CATEGORIES[1] || self.state == BillState::Credit;
+        // The payment that fits is offered first.
+        let is_mild = self.warnings.iter().all(|warning| *warning == BillWarning::NewSender);
+        !(is_mild || is_old || is_paid || is_credit)
     }
 
     /// The value of a field as people read it, marked if it is a guess.
     pub fn shown(&self, name: &str) -> Option<String> {
         let value = self.value(name)?;
         let shown = match name {
-            "amount" | "payable" => self.locale.money(number(value), self.currency.as_deref().unwrap_or_default()),
+            "left" => self.money(value.trim_start_matches('-'), self.currency.as_deref()),
+            "amount" | "payable" | "vat" | "former_amount" => self.money(value, self.currency.as_deref()),
             "date" | "due" => self.locale.date_text(value.parse().ok()?),
             "iban" => {
                 let grouped = |one: &str| one.as_bytes().chunks(4).map(String::from_utf8_lossy).join(" ");
                 value.split(ACCOUNT_SEPARATOR).map(grouped).join(ACCOUNT_SEPARATOR)
             }
-            "category" if DOCUMENT_CATEGORIES.contains(&value) => {
-                self.locale.text(format!("documents-category-{value}"))
-            }
+            "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
         Some(if self.is_guessed(name) { self.locale.text(msg!("documents-guessed", value = shown)) } else { shown })
     }
 
-    /// The message that says where it stands, if it is a bill.
+    fn money(&self, amount: &str, currency: Option<&str>) -> String {
+        self.locale.money(number(amount), currency.unwrap_or_default())
+    }
+
+    fn day(&self, day: &str) -> String {
+        day.parse().map(|day| self.locale.date_text(day)).unwrap_or_default()
+    }
+
+    fn sort(&self, category: &str, subtype: Option<Subtype>) -> String {
+        let category = Some(category).filter(|it| DOCUMENT_CATEGORIES.contains(it)).unwrap_or(DOCUMENT_CATEGORIES[2]);
+        self.locale.text(format!("documents-category-{}", subtype.map_or(category, |it| it.as_str())))
+    }
+
+    /// A paper in words: what it is with its number, its day, and its amount.
+    pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
+        let name =
+            [self.sort(&paper.category, paper.subtype)].into_iter().chain(paper.reference.as_deref().map(crate::plain));
+        let amount = paper.amount.as_deref().map(|amount| self.money(amount, paper.currency.as_deref()));
+        let marked =
+            |value| if paper.amount_guessed { self.locale.text(msg!("documents-guessed", value)) } else { value };
+        [
+            name.collect_vec().join(" "),
+            self.day(paper.date.as_deref().unwrap_or_default()),
+            amount.map(marked).unwrap_or_default(),
+        ]
+    }
+
+    /// A payment or a refund in the same form.
+    pub fn payment_words(&self, payment: &SettlingPaymentJson) -> [String; 3] {
+        let id = if payment.amount.starts_with('-') { "documents-refund" } else { "documents-label-payment" };
+        let amount = self.money(payment.amount.trim_start_matches('-'), Some(&payment.currency));
+        [self.locale.text(id), self.day(&payment.date), amount]
+    }
+
+    /// Whether what is left differs from its amount, so that both must be shown.
+    pub fn has_other_rest(&self) -> bool {
+        matches!(self.state, BillState::Due | BillState::Open)
+            && self.left.as_deref().is_some_and(|left| Some(number(left)) != self.amount.as_deref().map(number))
+    }
+
+    /// The message that says where it stands, if it is a bill, a notice or unread.
     fn state_id(&self) -> Option<&'static str> {
+        let is_credit = self.category == DOCUMENT_CATEGORIES[1];
+        let is_credited = self.papers.iter().any(|paper| paper.category == DOCUMENT_CATEGORIES[1]);
         Some(match self.state {
-            BillState::None => return None,
+            BillState::None => match self.subtype? {
+                Subtype::PriceNotice => "documents-price-notice",
+                Subtype::Unread if self.original.is_some() => "documents-unread-file",
+                Subtype::Unread => "documents-unread-mail",
+                _ => return None,
+            },
+            BillState::Credit => "documents-due-back",
+            BillState::Paid if is_credit || self.payments.last().is_some_and(|one| one.amount.starts_with('-')) => {
+                "documents-settled"
+            }
+            BillState::Paid if is_credited && self.payments.is_empty() && !self.marked_paid => "documents-cancelled",
             BillState::Paid if self.is_settled() => "documents-paid-on",
             BillState::Paid if self.marked_paid => "documents-paid-marked",
             BillState::Paid => "documents-paid-itself",
@@ -99,9 +152,14 @@ impl<'w> Worded<'w> {
 
     /// The messages that say where it stands, and which payment may have settled it.
     pub fn standing_ids(&self) -> Vec<&'static str> {
-        let is_partly_paid = self.state == BillState::Due && self.payable.is_some() && self.payable != self.amount;
-        let maybe_paid = self.is_guessed("paid_by").then_some("documents-maybe-paid");
-        [self.state_id(), is_partly_paid.then_some("documents-left"), maybe_paid].into_iter().flatten().collect()
+        let others = [
+            (self.has_other_rest(), "documents-left"),
+            (self.discount.is_some(), "documents-discount"),
+            (self.reminded.is_some(), "documents-reminded"),
+            (self.is_guessed("paid_by"), "documents-maybe-paid"),
+            (self.maybe_part_of.is_some(), "documents-maybe-part"),
+        ];
+        self.state_id().into_iter().chain(others.into_iter().filter(|(is_so, _)| *is_so).map(|(_, id)| id)).collect()
     }
 
     /// The message that says why a bill with a due day is not called due.
@@ -128,8 +186,16 @@ impl<'w> Worded<'w> {
         self.warnings.iter().map(|warning| match warning {
             BillWarning::UnconfirmedSender => ("documents-short-unconfirmed", "documents-warning-unconfirmed"),
             BillWarning::NeverPaid => ("documents-short-never-paid", "documents-warning-never-paid"),
+            BillWarning::NewSender => ("documents-short-new-sender", "documents-warning-new-sender"),
+            BillWarning::UnknownSender if self.from_shop => {
+                ("documents-short-unknown-sender", "documents-warning-shop")
+            }
+            BillWarning::LookAlike if self.from_shop => ("documents-short-look-alike", "documents-warning-shop"),
             BillWarning::UnknownSender => ("documents-short-unknown-sender", "documents-warning-unknown-sender"),
             BillWarning::LookAlike => ("documents-short-look-alike", "documents-warning-look-alike"),
+            BillWarning::UnknownAccount if self.from_shop => {
+                ("documents-short-unknown-account", "documents-warning-shop-account")
+            }
             BillWarning::UnknownAccount if self.sender.is_some() => {
                 ("documents-short-unknown-account", "documents-warning-new-account")
             }
@@ -157,11 +223,26 @@ impl<'w> Worded<'w> {
             Some(name) => Argument::from(name),
             None => self.locale.text("documents-no-seller").into(),
         };
+        let [other, other_day, other_amount] = self.maybe_part_of.as_ref().map(|it| self.paper(it)).unwrap_or_default();
+        let discount = self.discount.as_ref();
         msg!(
             id,
+            sort = self.subtype.map_or(self.category.as_str(), |it| it.as_str()).to_owned(),
+            left = shown("left"),
+            amount = self.amount.as_deref().map(|it| self.money(it, self.currency.as_deref())).unwrap_or_default(),
+            start = self.day(self.due.as_deref().unwrap_or_default()),
+            former =
+                self.former_amount.as_deref().map(|it| self.money(it, self.currency.as_deref())).unwrap_or_default(),
+            prices = self.amount.iter().chain(&self.former_amount).count(),
+            days = u64::from(self.due.is_some()),
+            day = self.day(self.reminded.as_ref().or(discount.map(|it| &it.until)).map_or("", String::as_str)),
+            discounted = discount.map(|it| self.money(&it.amount, self.currency.as_deref())).unwrap_or_default(),
+            payment = self.payment.as_ref().map(|it| self.money(&it.amount, Some(&it.currency))).unwrap_or_default(),
+            other,
+            other_day,
+            other_amount,
             name = name(),
             sender = self.sender.as_ref().map_or_else(name, Argument::from),
-            category = self.category.clone(),
             due = shown("due"),
             payable = shown("payable"),
             account = shown("iban"),

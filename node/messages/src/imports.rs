@@ -4,7 +4,7 @@
 
 use allod_api::MailingListJson;
 use allod_core::http_client::host_of;
-use allod_formats::import::{Column, ColumnSample, Payment, TableMap, Topic, Understood, mail::Sender};
+use allod_formats::import::{Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood, mail::Sender};
 use allod_protocol::model::value::Decimal;
 
 use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
@@ -56,6 +56,11 @@ pub fn is_payments(map: &TableMap) -> bool {
     map.kind.as_ref().is_some_and(|kind| kind.as_str() == "transaction")
 }
 
+/// Whether they are taken for the readings of a meter.
+pub fn is_readings(map: &TableMap) -> bool {
+    map.kind.as_ref().is_some_and(|kind| kind.as_str() == "consumption")
+}
+
 /// The column that answers a topic now.
 fn column_of(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
     let of = |field: &str| table.index(map.column(field)?);
@@ -90,7 +95,8 @@ pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
                 (options.map(|(word, label)| ((*word).to_owned(), label.to_owned())).collect(), vec![map.word(topic)?])
             }
         };
-        Some(Question { topic, text: messages.text(format!("table-ask-{}", topic.key())), options, chosen })
+        let about = if is_readings(&map) && topic.words().is_empty() { "table-ask-reading" } else { "table-ask" };
+        Some(Question { topic, text: messages.text(format!("{about}-{}", topic.key())), options, chosen })
     };
     Topic::ALL.into_iter().filter_map(question).filter(|question| !question.options.is_empty()).collect()
 }
@@ -126,7 +132,9 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
     };
     let all = table.columns.iter().enumerate().filter(|(index, column)| fits(*index, column));
     let mut options: Vec<_> = all.map(|(index, column)| ((index + 1).to_string(), label(index, column))).collect();
-    if !is_payments(map) || options.len() < if topic == Topic::Currency { 2 } else { 1 } {
+    let is_asked =
+        is_payments(map) || is_readings(map) && [Topic::Date, Topic::Amount, Topic::Direction].contains(&topic);
+    if !is_asked || options.len() < if topic == Topic::Currency { 2 } else { 1 } {
         return None;
     }
     if !matches!(topic, Topic::Date | Topic::Amount) {
@@ -162,10 +170,18 @@ pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&
 fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
     let amount = column_of(table, map, Topic::Amount);
     let index = index.filter(|index| topic == Topic::Amount || amount != Some(*index));
-    if index == column_of(table, map, topic) || !is_payments(map) {
+    let column = Some(index.map_or(Column::NONE, |index| table.name(index)));
+    if index == column_of(table, map, topic) && column_of(table, map, topic).is_some() {
+        return;
+    } else if is_readings(map) {
+        map.values = None;
+        if topic == Topic::Direction {
+            (map.out, map.r#in) = (None, None);
+        }
+        return map.set_column(&topic.key(), column);
+    } else if index == column_of(table, map, topic) || !is_payments(map) {
         return;
     }
-    let column = Some(index.map_or(Column::NONE, |index| table.name(index)));
     match topic {
         Topic::Date => map.days = None,
         Topic::Amount | Topic::Credit | Topic::Direction => {
@@ -215,6 +231,20 @@ pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
         },
     );
     [day, plain(&payment.payee), what]
+}
+
+/// Each total of a meter's readings as a sentence.
+pub fn readings(table: &Understood, lang: Lang) -> Vec<String> {
+    let messages = Messages::of(lang);
+    let day = |day: &str| day.parse().map_or_else(|_| messages.text("table-no-day"), |day| long_date(day, lang));
+    let sentence = |sum: &ReadingSum| {
+        let what = messages.text(format!("insights-group-{}", plain(&sum.group).replace('_', "-")));
+        let amount = format!("{}\u{a0}{}", Locale::new(lang).amount(&sum.amount), plain(&sum.unit));
+        let (from, to, guesses) = (day(&sum.from), day(&sum.to), u64::from(sum.assumed));
+        let days = if from == to { 1_u64 } else { 2 };
+        messages.text(msg!("table-readings", what, amount, from, to, days, guesses))
+    };
+    table.readings.iter().map(sentence).collect()
 }
 
 /// How many payments go each way, as a sentence.

@@ -152,8 +152,6 @@ pub fn long_date(date: Date, lang: Lang) -> String {
 mod tests {
     use std::io::Write;
 
-    use mailparse::MailHeaderMap;
-
     use super::*;
 
     #[test]
@@ -186,9 +184,9 @@ mod tests {
         let letter =
             Letter { email: format!("a@shop.example{extra}"), subject: format!("Doğan{extra}"), ..Letter::default() };
         let draft = file(&letter, "eml", &[]);
-        let mail = mailparse::parse_mail(&draft).unwrap();
-        assert_eq!(mail.headers.get_first_value("Bcc"), None);
-        assert!(mail.headers.get_first_value("Subject").unwrap().starts_with("Doğan"));
+        let mail = allod_formats::mime::parse(&draft).unwrap();
+        assert_eq!(mail.header("Bcc"), None);
+        assert!(mail.subject().unwrap().starts_with("Doğan"));
         let link = mailto(&Letter { email: "a&bcc=spy@shop.example".to_owned(), ..letter });
         assert!(link.starts_with("mailto:a%26bcc%3Dspy@shop.example?subject=Do") && link.matches('&').count() == 1);
     }

@@ -303,7 +303,7 @@ fn worded(locale: &Locale, path: &str, text: &str) -> Option<String> {
         }
         ("consumption", _, "direction" | "quality") => locale.find(&format!("page-reading-{}", text.replace(' ', "-"))),
         ("document", _, "category") => locale.find(&format!("documents-category-{text}")),
-        ("invoice", _, "total") => Some(locale.money(text.parse().ok()?, "")),
+        ("invoice", _, "total" | "vat" | "payable") => Some(locale.money(text.parse().ok()?, "")),
         (LENT_COPY, _, "lent_for") => locale.find(&format!("purpose-{text}")),
         (LENT_COPY, _, "copy_of") if text == ME => Some(locale.text("page-about-me")),
         (LENT_COPY, _, "copy_of") => Some(plain(&kind_label(locale, parts(text).0))),

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{AcceptGift, FieldJson, GiftJson, ListGifts, RefuseGift, ShowGift, Url};
+use allod_api::{AcceptGift, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url};
 use allod_client::ClientError;
 use allod_messages::things::{self, field_label, kind_label, parts};
 use maud::{Markup, html};
@@ -44,7 +44,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     waiting.retain(GiftJson::waits);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        Item::new(Rank::Waits, about_gift("page-gifts-gave", gift), path(gift), Markup::default())
+        let title = if gift.kind == INVOICE_KIND { "page-gifts-billed" } else { "page-gifts-gave" };
+        Item::new(Rank::Waits, about_gift(title, gift), path(gift), Markup::default())
             .caveat("page-gifts-apart")
             .cause(gift.records)
             .done_as("page-today-ignore")
@@ -68,6 +69,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
         (false, true) => "page-gifts-question",
         (false, false) => "page-gifts-is-refused",
     };
+    let if_yes = if gift.kind == INVOICE_KIND { "page-gifts-if-yes-bills" } else { "page-gifts-if-yes" };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
     context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
@@ -82,7 +84,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
                 ul.ledger { @for example in &examples { (example) } }
             }
         }
-        @if may_accept { p { (about_gift("page-gifts-if-yes", &gift)) } }
+        @if may_accept { p { (about_gift(if_yes, &gift)) } }
         @if may_refuse { p { (about_gift("page-gifts-if-no", &gift)) } }
         (context.actions_form(path(&gift), html! {
             @if may_accept { (value_button("answer", "yes", "page-gifts-yes")) }

@@ -1,10 +1,13 @@
-//! Bills and other documents, each with its company, its due date and the payment that settled it.
+//! Bills and other documents. A bill is one debt, with its company, its papers, its payments and what is left.
 
 pub mod attachments;
 mod corrections;
+mod debts;
+mod describing;
 pub mod document;
 mod fraud_warnings;
 pub mod listing;
+mod payment_history;
 mod payment_matching;
 mod quota;
 pub mod routes;

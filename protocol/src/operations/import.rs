@@ -212,7 +212,18 @@ impl Import {
             let left = left.remove(&place).unwrap_or_default();
             let mut news = Vec::new();
             for (name, value) in fields {
-                if writing.was_brought(tx, &name, &value)? {
+                let was_brought = writing.was_brought(tx, &name, &value)?;
+                if self.dry_run
+                    && let Some(known) = writing.value(tx, &name)?
+                {
+                    let compared = self.done.view.compared.entry(name.clone()).or_default();
+                    compared.known += 1;
+                    if !was_brought && known != value {
+                        compared.replaced += 1;
+                        compared.example.get_or_insert((known, value.clone()));
+                    }
+                }
+                if was_brought {
                     continue;
                 }
                 if writing.holds(tx, &name, &value)? {

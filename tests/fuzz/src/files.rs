@@ -146,13 +146,19 @@ pub fn mail(mut bytes: &[u8]) {
     assert!(survey.senders.values().map(|sender| u64::from(sender.mails)).sum::<u64>() <= survey.mails);
 }
 
-/// A whole mail that may answer a letter. What is shown of it is short, and has no control characters.
+/// A whole mail that may answer a letter or hold a bill. What is shown of it is short, and has no control characters.
 pub fn reply(bytes: &[u8]) {
     let read = reply::Contents::of(bytes, &["r-12345678".to_owned()]);
     for read in std::iter::once(read).chain(reply::receive(reply::REPLY.replay(bytes, b""))) {
         assert!(read.text.chars().count() <= reply::TEXT_MAX && read.files.len() <= reply::FILES_MAX);
         assert!(!read.text.contains(|letter: char| letter.is_control() && !"\n\t".contains(letter)));
         assert!(read.files.iter().all(|file| !file.name.contains(|letter: char| letter.is_control() || letter == '/')));
+    }
+    let unwrapped = import::paper::mail::Unwrapped::of(bytes);
+    let received = import::paper::mail::receive(import::paper::mail::UNWRAP.replay(bytes, b""));
+    for all in std::iter::once(unwrapped).chain(received) {
+        assert!(all.files.len() <= import::paper::mail::FILES_MAX && !all.reading.is_exact);
+        assert!(all.reading.fields("").into_iter().all(|(_, value)| value.checked().is_ok()));
     }
 }
 

@@ -1,5 +1,7 @@
 //! Tests of bills that come by mail: their warnings, their payments, their corrections, and what Today says of them.
 
+mod debts;
+
 use std::{
     fs,
     time::{Duration, UNIX_EPOCH},
@@ -148,7 +150,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     pair(&shop, &ana);
     ana.does("grant shop 'document/*/amount' --purpose payment --yes");
     let late = bill("A-6", "35.25", ACCOUNT);
-    let again = [&files[0], &files[1], &late].map(|file| mail("OVHcloud", "ovhcloud.com", "pass", file));
+    let again = [("ovhcloud.com", &files[0]), ("belvoir.example", &files[1]), ("ovhcloud.com", &late)];
+    let again = again.map(|(domain, file)| mail("OVHcloud", domain, "pass", file));
     server.put_many(ANA, "INBOX", &again);
     ana.does("mail sync");
     assert_eq!((ana.items("documents").len(), &find(&ana, "B-77")["amount"]), (7, &json!("46.20")));

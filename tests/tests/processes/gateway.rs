@@ -1,5 +1,6 @@
 //! A company's gateway, as its programs see it: keys, the feed, reading, giving and rights.
 
+mod invoices;
 mod port;
 mod selling;
 mod shards;

@@ -38,10 +38,12 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     assert_eq!(imap.examine("INBOX").await.map(|inbox| (inbox.exists, inbox.uid_next)), Ok((2, Some(3))));
     assert_eq!((imap.uids_after(0).await, imap.uids_after(2).await), (Ok(vec![1, 2]), Ok(vec![])));
     let [deep, bill] = &imap.heads(&[1, 2, 3]).await.unwrap()[..] else { panic!("two mails are there") };
-    assert!(deep.parts.is_empty() && bill.arrived.is_some() && bill.header.starts_with(b"From: a@shop.example\r\n"));
-    assert_eq!(bill.parts[1].name.as_deref(), Some("reçu.pdf"));
-    assert_eq!(imap.part(2, &bill.parts[1], 4).await, Ok(Some(b"%PDF".to_vec())));
-    assert_eq!(imap.part(2, &bill.parts[1], 3).await, Ok(None));
+    assert!(
+        deep.may_have_files
+            && bill.may_have_files
+            && bill.arrived.is_some()
+            && bill.header.starts_with(b"From: a@shop.example\r\n")
+    );
     assert_eq!((imap.mail(2, 999).await, imap.mail(3, 999).await), (Ok(Some(BILL.into())), Ok(None)));
 
     let letter = b"From: ana@post.example\nMessage-ID: <1@post.example>\n\n.\nEnd\n";

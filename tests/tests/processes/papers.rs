@@ -64,8 +64,8 @@ fn xml_is_exact_and_each_value_of_a_plain_pdf_is_a_guess() {
         assert_eq!(negative(bill()), "credit_note|-9|-");
         assert_eq!(negative(credit.clone()), "credit_note|-9|amount, payable");
     }
-    let guessed = "category, author, reference, date, due, amount, currency, iban";
-    assert_eq!(read(&bill().plain_pdf(), &SAID), format!("bill|{head}|120.5|-|EUR|{IBAN}|-|{guessed}"));
+    let guessed = "category, author, reference, date, due, amount, payable, currency, iban";
+    assert_eq!(read(&bill().plain_pdf(), &SAID), format!("bill|{head}|120.5|20.5|EUR|{IBAN}|-|{guessed}"));
     let letter = read(&papers::pdf(&["Dear Ana,", "", "Löwe\t5 €"]), &["category", "title", "text", "guessed"]);
     assert_eq!(letter, "other|scan 1|Dear Ana,\nLöwe\t5 €|-");
 }
@@ -117,13 +117,14 @@ fn the_node_takes_no_malformed_value_from_a_child() {
     let lie = json!(["Cii", {
         "category": "Bill", "author": format!("\u{1b}[2J{}", "x".repeat(999)), "currency": "euros", "iban": "DE00",
         "date": {"year": 2026, "month": 2, "day": 31}, "amount": {"coefficient": i64::MAX, "scale": 0},
+        "discounts": [[{"year": 2026, "month": 2, "day": 31}, {"coefficient": 1, "scale": 0}]],
         "direct_debit": false, "is_exact": true, "is_sign_guessed": false, "text": "\u{202e}tea",
     }]);
     let frames = sent(&[lie.to_string().as_bytes(), b"no reading"]);
     let (format, kept) = paper::receive(PAPER.replay(&frames, b"")).unwrap().unwrap();
     assert!(kept.author.is_some_and(|author| author.starts_with("[2J") && author.len() <= 256));
     assert_eq!((format, kept.date, kept.amount, kept.currency, kept.iban), (Format::Cii, None, None, None, None));
-    assert_eq!(kept.text, "tea");
+    assert_eq!((&*kept.text, kept.discounts.len()), ("tea", 0));
 }
 
 #[test]

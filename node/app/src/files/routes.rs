@@ -1,17 +1,25 @@
 //! The routes `/v1/files`, which store a file of a company's answer and hand any stored file back.
 
-use allod_api::{DownloadFile, FILE_NAME_HEADER, StoredFileJson, UploadFile};
+use allod_api::{DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for};
 use allod_core::failure::NodeRefusal;
+use allod_formats::{import::paper, invoice::ORIGINAL_FIELDS};
+use allod_protocol::{
+    model::value::{Scalar, Value},
+    sharing::gift,
+    step::command,
+};
 use axum::{
     body::Body,
-    http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS},
     response::{IntoResponse, Response},
 };
 use data_encoding::BASE64;
 use futures::{StreamExt, stream};
 
 use super::store;
-use crate::server::{Api, Reply, Routes, input::Whole};
+use crate::server::{
+    Api, Reply, Routes,
+    input::{Whole, path},
+};
 
 pub fn routes() -> Routes {
     routes!("records", [keep_answer_file, stored_file])
@@ -22,15 +30,11 @@ async fn keep_answer_file(api: Api, file: Whole, request: UploadFile) -> Reply<S
 }
 
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
+    if fingerprint.starts_with(gift::ID_PREFIX) {
+        return invoice_original(&api, &fingerprint).await;
+    }
     let file = store::find(&api, &fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
-    // A stranger wrote it, so no browser may show it.
-    let headers = [
-        (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
-        (CONTENT_LENGTH.as_str(), file.size_bytes.to_string()),
-        (CONTENT_DISPOSITION.as_str(), disposition(&file.name)),
-        (X_CONTENT_TYPE_OPTIONS.as_str(), "nosniff".to_owned()),
-        (FILE_NAME_HEADER, BASE64.encode(file.name.as_bytes())),
-    ];
+    let headers = headers(&file.name, file.size_bytes);
     // After an error the connection breaks off, so the caller sees that something is missing.
     let parts = stream::iter(0..file.parts()).then(move |number| {
         let (api, fingerprint) = (api.clone(), file.fingerprint.clone());
@@ -40,6 +44,31 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
         }
     });
     Ok((headers, Body::from_stream(parts)).into_response())
+}
+
+/// The original of a shop's invoice, which came in the fields of its record.
+async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
+    let record = format!("{INVOICE_KIND}/{id}");
+    let fields = api.output(command::Get::new(vec![path(&record)?], None)).await?;
+    let value = |name| fields.iter().find(|field| field.path == format!("{record}/{name}")).map(|field| &field.value);
+    let piece = |name| if let Value::Scalar(Scalar::Bytes(bytes)) = value(name)? { Some(&bytes[..]) } else { None };
+    let bytes = Vec::from_iter(ORIGINAL_FIELDS.into_iter().map_while(piece)).concat();
+    let name = value("file_name").filter(|_| !bytes.is_empty()).ok_or(NodeRefusal::NoFile {})?.to_string();
+    // The shop chose the name, and must not choose an ending that makes it a program.
+    let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
+    let name = safe_name_for(&format!("{stem}.{}", if paper::is_pdf(&bytes) { "pdf" } else { "xml" }), &bytes);
+    Ok((headers(&name, bytes.len() as u64), bytes).into_response())
+}
+
+/// A stranger wrote the file, so no browser may show it.
+fn headers(name: &str, size_bytes: u64) -> [(&'static str, String); 5] {
+    [
+        ("content-type", "application/octet-stream".to_owned()),
+        ("content-length", size_bytes.to_string()),
+        ("content-disposition", disposition(name)),
+        ("x-content-type-options", "nosniff".to_owned()),
+        (FILE_NAME_HEADER, BASE64.encode(name.as_bytes())),
+    ]
 }
 
 /// The header that has a browser save the file under this name (RFC 6266).

@@ -3,6 +3,7 @@
 //! A child process reads the file, and its records are written in pages of one engine step each. Repeating an import
 //! changes nothing, so one that was interrupted between two pages is simply run again.
 
+mod contradictions;
 mod me;
 pub mod number;
 mod originals;
@@ -37,7 +38,7 @@ use allod_protocol::{
 };
 
 use self::writing::hold_back;
-pub use self::{originals::is_no_bill, writing::Writing};
+pub use self::{contradictions::contradiction, originals::is_no_bill, writing::Writing};
 use super::{health, mailed::Mailed};
 use crate::{
     books,
@@ -131,6 +132,14 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         }
         false => None,
     };
+    if !yes
+        && !request.replace
+        && let Some(refusal) = contradiction(&api, format, &records).await?
+    {
+        // Readings that contradict those of electricity are most likely those of gas.
+        let question = table.as_ref().and_then(import::Understood::doubting_the_supply);
+        return Err(question.map_or(refusal.into(), |table| ImportError::Unsure(Box::new(table)).into()));
+    }
     let imported = match original {
         Some(original) => writing.write_paper(&api, format, records, original.as_ref()).await?,
         None => writing.write(&api, format.as_str(), mine, records).await?,
@@ -151,7 +160,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
 pub fn strip_origins(records: &mut Records) {
     let is_document = |kind: &Kind| [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&kind.as_str());
     if records.kinds().iter().any(is_document) {
-        let is_origin = |name: &str| ["received_at", "sender", "sender_host", "paid_by"].contains(&name);
+        let is_origin = |name: &str| ["received_at", "sender", "sender_host", "mail_digest", "paid_by"].contains(&name);
         records.edit(|_, item| {
             item.fields.retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
         });

@@ -10,7 +10,9 @@ use std::{
     },
 };
 
-use allod_api::{FILE_STOPPED, ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request};
+use allod_api::{
+    FILE_STOPPED, IMPORT_CONTRADICTS, ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request,
+};
 use allod_client::{
     Body,
     imports::{
@@ -60,8 +62,9 @@ enum Sending<'m> {
     First,
     /// To see how this map reads it.
     Preview(&'m str),
-    /// With the person's answers: the map that was confirmed, and whether what others have may change.
-    Answered { map: Option<&'m str>, yes: bool },
+    /// With the person's answers: the map that was confirmed, whether what others have may change, and whether known
+    /// values may be replaced.
+    Answered { map: Option<&'m str>, yes: bool, replace: bool },
 }
 
 impl<'c> Batch<'c> {
@@ -130,7 +133,10 @@ impl<'c> Batch<'c> {
         for place in 0.. {
             let Some(file) = found.next().await? else { break };
             if let Some(map) = self.held.get(&(place, file.name.clone())) {
-                answers.push(self.send(&file, Sending::Answered { map: map.as_deref(), yes: true }, import).await?);
+                answers.push(
+                    self.send(&file, Sending::Answered { map: map.as_deref(), yes: true, replace: false }, import)
+                        .await?,
+                );
             }
         }
         Ok(answers)
@@ -156,12 +162,25 @@ impl<'c> Batch<'c> {
                     Ok(_) => Ok(Understood { map, ..Understood::default() }),
                 };
                 map = Some(table_map::ask(table, preview).await?);
-                answer = self.send(file, Sending::Answered { map: map.as_deref(), yes: self.args.yes }, import).await;
+                answer = self
+                    .send(file, Sending::Answered { map: map.as_deref(), yes: self.args.yes, replace: false }, import)
+                    .await;
                 // The person has just seen the rows.
                 answer.iter_mut().filter(|_| !is_json()).for_each(|answer| answer.table = None);
             }
             Some(table) if !is_json() => table_map::explain(&table),
             _ => {}
+        }
+        if let Err(CliError::Failed(failure)) = &answer
+            && failure.id == IMPORT_CONTRADICTS
+            && asking::has_terminal()
+        {
+            remark_line(&failure.two_lines(lang()).0);
+            if !asking::ask_yes_no("import-replace-ask").await? {
+                return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
+            }
+            answer =
+                self.send(file, Sending::Answered { map: map.as_deref(), yes: false, replace: true }, import).await;
         }
         let answer = answer?;
         if !answer.held_back.is_empty() {
@@ -176,10 +195,11 @@ impl<'c> Batch<'c> {
         let (answered, ask, dry_run, yes) = match sending {
             Sending::First => (None, args.ask, args.dry_run, args.yes),
             Sending::Preview(map) => (Some(map), true, true, false),
-            Sending::Answered { map, yes } => (map, false, args.dry_run, yes),
+            Sending::Answered { map, yes, .. } => (map, false, args.dry_run, yes),
         };
         let given = args.map.as_deref().map(table_map::text).transpose()?;
-        let request = ImportFile { dry_run, me: args.me, yes, ask, ..ImportFile::new() }
+        let replace = matches!(sending, Sending::Answered { replace: true, .. });
+        let request = ImportFile { dry_run, me: args.me, yes, ask, replace, ..ImportFile::new() }
             .name(&file.name)
             .format(args.format.as_ref())
             // A map from the person's answers already names the kind.

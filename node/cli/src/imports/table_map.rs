@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, io, path::Path};
 
 use allod_formats::import::{TableMap, Topic, Understood};
 use allod_messages::{
-    imports::{self, Question, is_payments, map_of},
+    imports::{self, Question, is_payments, is_readings, map_of},
     plain,
 };
 use allod_protocol::model::refusal::Code;
@@ -57,9 +57,11 @@ fn cells(table: &Understood) -> String {
     format!("{}\n{}", translate("table-cells"), draw(Table::of(headers, rows.collect())))
 }
 
-/// The first payments in words, below the sentence `heading`. It is empty if there are none.
-pub fn payments(table: &Understood, heading: &str) -> String {
-    if table.rows.is_empty() {
+/// The first payments or the totals of the readings, below the sentence `heading`. It is empty if there are none.
+pub fn preview(table: &Understood, heading: &str) -> String {
+    if !table.readings.is_empty() {
+        return format!("{}\n  {}", translate(heading), imports::readings(table, lang()).join("\n  "));
+    } else if table.rows.is_empty() {
         return String::new();
     }
     let row = |payment| {
@@ -74,7 +76,7 @@ pub fn payments(table: &Understood, heading: &str) -> String {
 pub fn explain(table: &Understood) {
     let map = table.map.lines().map(|line| format!("  {}", plain(line)).trim_end().to_owned()).join("\n");
     let map = format!("{}\n{map}", translate("table-map"));
-    for part in [cells(table), payments(table, "table-guess"), map] {
+    for part in [cells(table), preview(table, "table-guess"), map] {
         if !part.is_empty() {
             note(&format!("{part}\n"));
         }
@@ -85,11 +87,11 @@ pub fn explain(table: &Understood) {
 /// node read the file with a map, without importing it.
 pub async fn ask(mut table: Understood, read: impl AsyncFn(String) -> Done<Understood>) -> Done<String> {
     note(&cells(&table));
-    if !table.unsure.is_empty() && !table.rows.is_empty() {
-        note(&format!("\n{}", payments(&table, "table-guess")));
+    if !table.unsure.is_empty() && table.has_preview() {
+        note(&format!("\n{}", preview(&table, "table-guess")));
     }
     let mut open: BTreeSet<Topic> = table.unsure.iter().copied().collect();
-    if open.is_empty() && table.rows.is_empty() {
+    if open.is_empty() && !table.has_preview() {
         open.extend(Topic::ALL);
     }
     // A guess that the person has not been asked about is not offered as the default.
@@ -116,10 +118,10 @@ pub async fn ask(mut table: Understood, read: impl AsyncFn(String) -> Done<Under
             return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
         }
         let map = map_of(&table);
-        if !is_payments(&map) {
+        if !is_payments(&map) && !is_readings(&map) {
             return Ok(map.to_text(&[]));
         }
-        note(&format!("\n{}", payments(&table, "table-would-come")));
+        note(&format!("\n{}", preview(&table, "table-would-come")));
         loop {
             match asking::line(format!("{} ", translate("table-confirm"))).await?.trim().to_lowercase().as_str() {
                 "y" | "yes" | "o" | "oui" => return Ok(map.to_text(&[])),

@@ -54,11 +54,15 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
 }
 
 async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
-    let mut systems = Items::<SystemJson>::all(api.output(systems::ListSystems).await?);
+    let (views, attempts) = (api.output(systems::ListSystems).await?, api.kept::<webhook::Attempts>());
+    let failures = Vec::from_iter(views.iter().map(|view| attempts.failure(view.system.webhook.as_ref()?)));
+    let mut systems = Items::<SystemJson>::all(views);
+    systems.items.iter_mut().zip(failures).for_each(|(system, failure)| system.webhook_failed = failure);
     for theirs in others.repeat::<Items<SystemJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
         match systems.items.iter_mut().find(|ours| ours.system == theirs.system) {
             Some(ours) => {
                 ours.behind = ours.behind.saturating_add(theirs.behind);
+                ours.webhook_failed = ours.webhook_failed.or(theirs.webhook_failed);
                 ours.oldest = ours.oldest.into_iter().chain(theirs.oldest).min();
             }
             None => systems.items.push(theirs),

@@ -1,8 +1,8 @@
 //! The gateway's calls about one customer: what they lend, their number, a use, and a record for them.
 
 use allod_api::{
-    ChangedPersonJson, GatewayGiveRecord, GatewayReadPerson, GatewaySetCustomer, GatewayUsed, GivenJson,
-    LentRecordJson, PersonJson, Time,
+    ChangedPersonJson, GatewayGiveRecord, GatewayReadPerson, GatewaySendInvoice, GatewaySetCustomer, GatewayUsed,
+    GivenJson, LentRecordJson, PersonJson, Time,
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
@@ -75,4 +75,9 @@ pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJso
     let to = if whom == EVERYBODY { None } else { Some(person(&api, whom.clone()).await?) };
     let told = give::give(&api, whom, &format!("{kind}/{id}"), fields, Lang::English).await?;
     Ok(GivenJson { told: to.map(|to| told_to(to, told)).unwrap_or_default() })
+}
+
+pub async fn send_invoice(api: Api, request: GatewaySendInvoice) -> Reply<GivenJson> {
+    let to = person(&api, request.person).await?;
+    Ok(GivenJson { told: told_to(to, give::invoice(&api, to.long(), &request.body).await?) })
 }

@@ -36,7 +36,7 @@ fn scopes() -> [(&'static str, Routes); 10] {
         scope!("ask", [connect::ask]),
         scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
         scope!("read", [people::read_person, people::used]),
-        scope!("give", [people::give_record]),
+        scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
         scope!("offers", [selling::list_intents, selling::make_quote]),
         scope!("offers", [selling::list_offers, selling::publish_offer, selling::show_offer, selling::withdraw_offer]),

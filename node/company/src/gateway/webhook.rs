@@ -8,7 +8,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::{
-        Arc,
+        Arc, Mutex,
         atomic::{AtomicU64, Ordering},
     },
     time::Duration,
@@ -18,6 +18,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     http_client,
     http_client::Reach,
+    system::locked,
 };
 use allod_daemon::Node;
 use allod_formats::time_text::{known_time, now};
@@ -67,16 +68,26 @@ pub async fn new(url: String, allows_private: bool) -> Result<Webhook, NodeRefus
     Ok(Webhook { url, secret: format!("whsec_{}", BASE64.encode(&random::<32>())) })
 }
 
-/// How many attempts ended in each way since the start.
+/// How the attempts since the start ended.
 #[derive(Default)]
-pub struct Attempts([AtomicU64; 4]);
+pub struct Attempts {
+    counts: [AtomicU64; 4],
+    /// The webhooks whose last attempt failed, each with the status that it got, or 0 if no answer came.
+    failing: Mutex<BTreeMap<[u8; 32], u16>>,
+}
 
 impl Attempts {
+    /// The status with which a webhook's last attempt failed, or 0 if it got no answer.
+    #[must_use]
+    pub fn failure(&self, webhook: &Webhook) -> Option<u16> {
+        locked(&self.failing).get(&webhook.id()).copied()
+    }
+
     /// Each outcome's word with its count.
     #[must_use]
     pub fn counts(&self) -> [(&'static str, u64); 4] {
         let words = ["delivered", "failed", "refused", "gone"];
-        std::array::from_fn(|place| (words[place], self.0[place].load(Ordering::Relaxed)))
+        std::array::from_fn(|place| (words[place], self.counts[place].load(Ordering::Relaxed)))
     }
 }
 
@@ -178,12 +189,18 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
                 last_wish = node.event_buffer.newest().max(number);
             }
             () = sleep_until(wake) => {}
-            Some(Ok((id, news, (outcome, asked_pause)))) = under_way.join_next() => {
-                attempts.0[outcome as usize].fetch_add(1, Ordering::Relaxed);
+            Some(Ok((id, news, (outcome, status, asked_pause)))) = under_way.join_next() => {
+                attempts.counts[outcome as usize].fetch_add(1, Ordering::Relaxed);
+                match outcome {
+                    AttemptOutcome::Delivered | AttemptOutcome::Gone => locked(&attempts.failing).remove(&id),
+                    AttemptOutcome::Failed | AttemptOutcome::Refused => locked(&attempts.failing).insert(id, status),
+                };
                 all.entry((id, news.kind())).or_insert_with(Delivery::new).ended(news, outcome, asked_pause);
                 match outcome {
                     AttemptOutcome::Delivered => {}
-                    AttemptOutcome::Failed => tracing::warn!("a webhook was not delivered, and will be tried again"),
+                    AttemptOutcome::Failed => {
+                        tracing::warn!(status, "a webhook was not delivered, and will be tried again");
+                    }
                     AttemptOutcome::Refused => {
                         tracing::warn!("a webhook's address needs private_webhooks in config.toml");
                     }
@@ -215,16 +232,16 @@ fn new_notification(news: News) -> (String, String) {
     (format!("msg_{}", HEXLOWER.encode(&random::<16>())), body.to_string())
 }
 
-/// Sends a notification once. Returns the outcome, and the pause that the system asked for.
-async fn attempt(webhook: Webhook, (id, body): (String, String), reach: Reach) -> (AttemptOutcome, Duration) {
+/// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system asked for.
+async fn attempt(webhook: Webhook, (id, body): (String, String), reach: Reach) -> (AttemptOutcome, u16, Duration) {
     let (told, outcome) = tokio::sync::oneshot::channel();
     // A stopping runtime waits for its blocking pool, and must not wait for a silent system.
     let _ =
         std::thread::Builder::new().name("webhook".into()).spawn(move || told.send(post(&webhook, &id, &body, reach)));
-    outcome.await.ok().flatten().unwrap_or((AttemptOutcome::Failed, Duration::ZERO))
+    outcome.await.ok().flatten().unwrap_or((AttemptOutcome::Failed, 0, Duration::ZERO))
 }
 
-fn post(webhook: &Webhook, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutcome, Duration)> {
+fn post(webhook: &Webhook, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutcome, u16, Duration)> {
     let seconds = i64::try_from(now().as_millis() / 1_000).ok()?;
     let signature = standardwebhooks::Webhook::new(&webhook.secret).ok()?.sign(id, seconds, body.as_bytes()).ok()?;
     let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true).post(&webhook.url).config();
@@ -236,7 +253,7 @@ fn post(webhook: &Webhook, id: &str, body: &str, reach: Reach) -> Option<(Attemp
         .send(body);
     let answer = match sent {
         Err(ureq::Error::BadUri(_) | ureq::Error::RequireHttpsOnly(_)) => {
-            return Some((AttemptOutcome::Refused, Duration::ZERO));
+            return Some((AttemptOutcome::Refused, 0, Duration::ZERO));
         }
         other => other.ok()?,
     };
@@ -246,7 +263,7 @@ fn post(webhook: &Webhook, id: &str, body: &str, reach: Reach) -> Option<(Attemp
         _ => AttemptOutcome::Failed,
     };
     let asked = answer.headers().get("retry-after").and_then(|seconds| seconds.to_str().ok()?.parse().ok());
-    Some((outcome, asked.map_or(Duration::ZERO, Duration::from_secs)))
+    Some((outcome, answer.status().as_u16(), asked.map_or(Duration::ZERO, Duration::from_secs)))
 }
 
 fn random<const N: usize>() -> [u8; N] {

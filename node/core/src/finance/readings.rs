@@ -6,7 +6,7 @@ mod timed;
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_formats::payee::key;
+use allod_formats::{import::direction_of, payee::key};
 use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
@@ -130,9 +130,14 @@ impl Meters {
             _ => (row.label("unit"), amount),
         };
         let commodity = key(row.label("commodity"));
-        let group = match (row.label("direction"), commodity.as_str()) {
+        // A company or an earlier import may have written a register's own name.
+        let direction = match row.label("direction") {
+            ours @ ("" | "drawn" | "fed in" | "net") => ours,
+            other => direction_of(other),
+        };
+        let group = match (direction, commodity.as_str()) {
             ("fed in", _) => "fed_in",
-            ("net", _) => "net",
+            ("net" | "generated", _) => direction,
             (_, "") if unit != "kWh" => "other",
             (_, "" | "electricite" | "electric" | "strom") => "electricity",
             (_, "gaz") => "gas",

@@ -38,6 +38,8 @@ pub struct Cost {
     pub scaled_from_days: Option<u16>,
     /// Whether some readings are daily, and were spread evenly over their hours.
     pub is_spread: bool,
+    /// Whether a rate begins or ends in the middle of readings.
+    pub has_cut_readings: bool,
     /// What each of [`Year::months`] would have cost: its own readings, and the fee for the time that they cover.
     /// Nothing is scaled up here, and `once` is left out.
     pub months_cents: Vec<i128>,
@@ -46,7 +48,7 @@ pub struct Cost {
 impl Cost {
     #[must_use]
     pub const fn is_estimated(&self) -> bool {
-        self.scaled_from_days.is_some() || self.is_spread
+        self.scaled_from_days.is_some() || self.is_spread || self.has_cut_readings
     }
 }
 
@@ -84,7 +86,8 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
     if zone.is_some() && has_meter_hours {
         return Err(Unpriced::TwoClocks);
     }
-    buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)
+    let cost = buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)?;
+    Ok(Cost { has_cut_readings: buckets.has_cut_readings(&bands), ..cost })
 }
 
 /// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the user's clock, or a
@@ -139,6 +142,7 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
         energy_cents: total - fixed_cents,
         scaled_from_days: is_scaled.then(|| year.days()),
         is_spread: is_by_kwh && year.has_daily_readings(),
+        has_cut_readings: false,
         months_cents: year.months().iter().zip(energy).map(month).collect::<Option<_>>()?,
     })
 }

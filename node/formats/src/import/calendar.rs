@@ -112,8 +112,12 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
             let later = taken.get(&events[at].entry.get("title")).copied().unwrap_or(newest);
             replaced_by.extend((later != at).then(|| (at, events[later].entry.line())));
         }
-        let entry = &mut events[newest].entry;
-        entry.given = (taken.len() == 1).then(|| ("uid".to_owned(), format!("{uid} {}", entry.get("recurrence_id"))));
+        let Event { entry, occurrence, .. } = &mut events[newest];
+        // Two exports may name the same occurrence in different zones.
+        entry.given = (taken.len() == 1).then(|| match occurrence {
+            Some(moment) => ("occurrence".to_owned(), format!("{uid} {moment}")),
+            None => ("uid".to_owned(), format!("{uid} {}", entry.get("recurrence_id"))),
+        });
     }
     for (at, Event { mut entry, has_own_zone, .. }) in events.into_iter().enumerate() {
         // Its moment depends on how well that zone is understood, so only its day and its title identify it.

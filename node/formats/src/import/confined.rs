@@ -35,6 +35,9 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
     if hints.about.is_none() && hints.format.is_none_or(Format::is_paper) && paper::is_pdf(bytes.as_ref()) {
         return paper::import_confined(bytes.as_ref(), &hints);
     }
+    // The child can't look up the system's zone.
+    let zone = jiff::tz::TimeZone::system();
+    let hints = Hints { zone: hints.zone.or(zone.iana_name()), ..hints };
     let stream = RECORDS.run(&hints, ReadOnce(Some(Cursor::new(bytes))), Some(size_bytes as u64));
     let outcome = stream.and_then(|stream| receive(stream, size_bytes));
     outcome.unwrap_or_else(|why| Err(ImportError::Stopped { file: hints.name.to_owned(), why }))
@@ -67,6 +70,7 @@ struct OwnedHints {
     map: Option<TableMap>,
     maps: Option<TableMaps>,
     about: Option<String>,
+    zone: Option<String>,
 }
 
 impl OwnedHints {
@@ -79,6 +83,7 @@ impl OwnedHints {
             map: self.map.as_ref(),
             maps: self.maps.as_ref(),
             about: self.about.as_deref(),
+            zone: self.zone.as_deref(),
         }
     }
 }

@@ -18,6 +18,7 @@ mod header;
 mod identity;
 pub(crate) mod map;
 pub(crate) mod memory;
+pub(crate) mod meter;
 mod money;
 mod roles;
 mod rows;
@@ -161,6 +162,12 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         table.unsure.extend([Topic::Kind, Topic::Date, Topic::Counterparty, Topic::Amount]);
     }
 
+    let mut readings = table.read_meter(rows().skip(begin).take(count).take(RECORDS_MAX + 1));
+    for index in table.meter.iter().flat_map(|meter| &meter.uncounted) {
+        let line = at.and_then(|at| rows().nth(at)).map_or(first_line, |row| row.line);
+        collected
+            .skip(Position::Line(line), Reason::ColumnNotCounted { column: table.columns.0[*index].title.clone() });
+    }
     let (mut drafts, mut is_first) = (RowDrafts::default(), at.is_some());
     let usual = most_common(&table.sample.iter().map(StringRecord::len).collect::<Vec<_>>());
     let may_have_balances = at.is_none() && table.money.is_some();
@@ -171,12 +178,16 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         let is_short_end = may_have_balances && (place == 0 || place + 1 == count) && row.cells.len() + 2 <= usual;
         let day = table.when.and_then(|column| table.day(&row.cells, column));
         let aside = row.open_quote.clone().or_else(|| table.aside(&row.cells, day.as_deref(), is_first));
-        match aside.or(is_short_end.then_some(Reason::ShortEnd {})) {
-            None => table.draft(&row, day.as_deref(), &mut drafts, &mut collected),
-            Some(reason) => collected.skip(row.place(), reason),
+        let of_row = readings.as_mut().map(|all| all.remove(&row.line).unwrap_or(Ok(Vec::new())));
+        match (aside.or(is_short_end.then_some(Reason::ShortEnd {})), of_row) {
+            (Some(reason), _) | (None, Some(Err(reason))) => collected.skip(row.place(), reason),
+            (None, None) => table.draft(&row, day.as_deref(), None, &mut drafts, &mut collected),
+            (None, Some(Ok(all))) => {
+                all.iter().for_each(|one| table.draft(&row, day.as_deref(), Some(one), &mut drafts, &mut collected));
+            }
         }
         is_first = false;
-        if drafts.len() > RECORDS_MAX {
+        if drafts.len() > RECORDS_MAX || readings.is_some() && place == RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
     }
@@ -197,7 +208,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         _ => u64::MAX,
     });
     let has_map = is_remembered || hints.map.is_some();
-    let understood = Some(understood).filter(|_| table.is_money() || has_map);
+    let understood = Some(understood).filter(|_| table.is_money() || readings.is_some() || has_map);
     let notes = Notes { columns: table.into_names(), table: understood, ..notes };
     Ok(Encoded { shape: Some(shape), ..collected.finish(Format::Csv, notes) })
 }

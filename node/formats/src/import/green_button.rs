@@ -41,9 +41,15 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             continue;
         };
         let power = power + reading_type.text("powerOfTenMultiplier").parse::<i16>().map_or(0, i32::from);
+        // These are the codes of `cumulative` and `summation`, whose values are those of a counter.
+        if ["3", "9"].contains(&reading_type.text("accumulationBehaviour")) {
+            entries.skip(block.line(), Reason::Unreadable { property: "accumulationBehaviour".to_owned() });
+            continue;
+        }
+        let is_gas = ["7", "8"].contains(&reading_type.text("commodity"));
         let shared = [
             ("unit", *unit),
-            ("commodity", word(&COMMODITIES, meter.text("ServiceCategory/kind"))),
+            ("commodity", if is_gas { "gas" } else { word(&COMMODITIES, meter.text("ServiceCategory/kind")) }),
             ("direction", word(&DIRECTIONS, reading_type.text("flowDirection"))),
             ("currency", word(&CURRENCIES, reading_type.text("currency"))),
             ("meter", links(meter, "self").next().and_then(|link| link.rsplit('/').next()).unwrap_or_default()),

@@ -4,6 +4,7 @@
 //! the node like other files. A child process streams it through [`Survey::read`], and the node gets one [`Sender`] for
 //! each company. A connected mailbox is read mail by mail instead, as a [`Head`] for each.
 
+mod alias;
 mod fields;
 #[cfg(not(target_arch = "wasm32"))]
 mod head;

@@ -6,8 +6,10 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
 mod guess;
-mod iban;
+pub(crate) mod iban;
 mod invoice;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod mail;
 mod pdf;
 mod rows;
 
@@ -22,6 +24,7 @@ use sha2::{Digest, Sha256};
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
+pub use self::guess::mail::is_about_money;
 pub(super) use self::invoice::{is_cii, is_ubl};
 pub use super::limits::PAPER_MAX_BYTES;
 use super::{
@@ -32,6 +35,8 @@ use crate::text::{plain, plain_lines};
 
 /// With 96 bits in the id, nobody can make a file that takes the place of another person's bill.
 const ID_DIGITS: usize = 24;
+/// The most discounts of one bill. Few have more than two.
+const DISCOUNTS_MAX: usize = 4;
 
 /// A file, and what it says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,15 +53,22 @@ pub struct Paper {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
     pub category: Category,
+    pub subtype: Option<Subtype>,
     /// The seller, as printed.
     pub author: Option<String>,
     pub reference: Option<String>,
+    /// The number of the invoice that it corrects or credits.
+    pub refers_to: Option<String>,
     pub date: Option<Date>,
     pub due: Option<Date>,
     /// The total with tax. It is negative for credit.
     pub amount: Option<Decimal>,
     /// What earlier payments leave of the amount.
     pub payable: Option<Decimal>,
+    /// The last day of each discount for paying early, and what it takes off.
+    pub discounts: Vec<(Date, Decimal)>,
+    /// The price before a notice.
+    pub former_amount: Option<Decimal>,
     pub currency: Option<String>,
     /// The accounts that it names, in capitals and with commas between them. One may be the customer's own.
     pub iban: Option<String>,
@@ -77,6 +89,23 @@ pub enum Category {
     CreditNote,
     #[default]
     Other,
+}
+
+allod_protocol::words! {
+    /// What a paper is besides its [`Category`].
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Subtype {
+        Reminder = "reminder",
+        /// It replaces an earlier invoice.
+        Correction = "correction",
+        /// A mail that names a bill without attaching it.
+        Announcement = "announcement",
+        /// A mail that says that a price goes up.
+        PriceNotice = "price_notice",
+        /// A mail or a file that may be a bill, and could not be read.
+        Unread = "unread",
+    }
 }
 
 /// The SHA-256 of a file, in hex.
@@ -125,34 +154,14 @@ impl Paper {
     /// The fields of its record.
     #[must_use]
     pub fn fields(&self) -> Vec<(FieldName, Value)> {
-        let reading = &self.reading;
-        let text = |text: &str| Some(Scalar::Text(text.to_owned())).filter(|_| !text.is_empty());
-        let said = [
-            ("category", text(reading.category.as_str())),
-            ("author", reading.author.clone().map(Scalar::Text)),
-            ("reference", reading.reference.clone().map(Scalar::Text)),
-            ("date", reading.date.map(Scalar::Date)),
-            ("due", reading.due.map(Scalar::Date)),
-            ("amount", reading.amount.map(Scalar::Decimal)),
-            ("payable", reading.payable.map(Scalar::Decimal)),
-            ("currency", reading.currency.clone().map(Scalar::Text)),
-            ("iban", reading.iban.clone().map(Scalar::Text)),
-            ("direct_debit", reading.direct_debit.then_some(Scalar::Boolean(true))),
-        ];
-        let is_guessed = |name| !reading.is_exact || (reading.is_sign_guessed && matches!(name, "amount" | "payable"));
-        let guessed = said.iter().filter(|(name, value)| self.is_bill() && value.is_some() && is_guessed(*name));
-        let guessed: Vec<Scalar> = guessed.filter_map(|(name, _)| text(name)).collect();
-        let known = [
-            ("title", text(&self.title())),
-            ("text", text(&reading.text)),
-            ("media_type", text(if self.format == Format::Pdf { "application/pdf" } else { "application/xml" })),
+        let media_type = if self.format == Format::Pdf { "application/pdf" } else { "application/xml" };
+        let of_file = [
+            ("media_type", text(media_type)),
             ("file_name", text(&self.file_name)),
-            ("bytes", Some(Scalar::Integer(self.bytes.into()))),
+            ("bytes", Some(Value::Scalar(Scalar::Integer(self.bytes.into())))),
             ("original", text(&self.original)),
         ];
-        let scalars = said.into_iter().chain(known).filter_map(|(name, value)| Some((name, Value::Scalar(value?))));
-        let all = scalars.chain((!guessed.is_empty()).then_some(("guessed", Value::List(guessed))));
-        all.map(|(name, value)| (FieldName::parse(name).expect("the schema has this name"), value)).collect()
+        self.reading.fields(&self.title()).into_iter().chain(named(of_file)).collect()
     }
 
     /// Its record, as an import brings it.
@@ -171,19 +180,75 @@ impl Paper {
 }
 
 impl Reading {
+    /// The fields of a record with these values and this title.
+    #[must_use]
+    pub fn fields(&self, title: &str) -> Vec<(FieldName, Value)> {
+        let word = |word: &Option<String>| text(word.as_deref()?);
+        let day = |day: Option<Date>| day.map(|day| Value::Scalar(Scalar::Date(day)));
+        let money = |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
+        let discounts = self.discounts.iter().map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
+        let said = [
+            ("category", text(self.category.as_str())),
+            ("author", word(&self.author)),
+            ("reference", word(&self.reference)),
+            ("refers_to", word(&self.refers_to)),
+            ("date", day(self.date)),
+            ("due", day(self.due)),
+            ("amount", money(self.amount)),
+            ("payable", money(self.payable)),
+            ("former_amount", money(self.former_amount)),
+            ("currency", word(&self.currency)),
+            ("iban", word(&self.iban)),
+            ("direct_debit", self.direct_debit.then_some(Value::Scalar(Scalar::Boolean(true)))),
+        ];
+        let is_guessed = |name| !self.is_exact || (self.is_sign_guessed && matches!(name, "amount" | "payable"));
+        let has_values = self.category != Category::Other || self.amount.is_some();
+        let guessed = said.iter().filter(|(name, value)| has_values && value.is_some() && is_guessed(*name));
+        let guessed = Vec::from_iter(guessed.map(|(name, _)| Scalar::Text((*name).to_owned())));
+        let others = [
+            ("subtype", self.subtype.and_then(|subtype| text(subtype.as_str()))),
+            ("discounts", (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect()))),
+            ("title", text(title)),
+            ("text", text(&self.text)),
+            ("guessed", (!guessed.is_empty()).then_some(Value::List(guessed))),
+        ];
+        named(said).chain(named(others)).collect()
+    }
+
+    /// Notes a discount of so many per cent of `base`, for a payment until this day.
+    fn add_discount(&mut self, percent: Decimal, base: Decimal, until: Date) -> Option<()> {
+        const UNITS_A_CENT: i128 = 1_000_000 * 1_000_000;
+        let cents =
+            percent.millionths()?.checked_mul(base.millionths()?)?.checked_add(UNITS_A_CENT / 2)? / UNITS_A_CENT;
+        self.discounts.extend((cents > 0).then(|| (until, Decimal::new(cents, 2))));
+        Some(())
+    }
+
+    /// The day that is so many days after its date.
+    fn days_later(&self, days: &str) -> Option<Date> {
+        let date: jiff::civil::Date = self.date?.to_string().parse().ok()?;
+        Date::parse(&date.checked_add(jiff::Span::new().days(days.trim().parse::<u8>().ok()?)).ok()?.to_string())
+    }
+
     /// This reading without the values that are out of bounds or malformed.
-    fn checked(self) -> Self {
+    fn checked(mut self) -> Self {
         let text = plain_lines(&self.text);
         let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)].trim().to_owned();
-        if self.category == Category::Other {
-            return Self { text, ..Self::default() };
+        if self.category == Category::Other && self.subtype != Some(Subtype::PriceNotice) {
+            return Self { text, subtype: self.subtype.filter(|it| *it == Subtype::Unread), ..Self::default() };
         }
         let short = |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
         let day = |day: &Date| Value::Scalar(Scalar::Date(*day)).checked().is_ok();
         // No sum of amounts below 10^15 overflows.
         let money = |amount: &Decimal| amount.millionths().is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21));
+        self.discounts.retain(|(until, amount)| day(until) && money(amount));
+        self.discounts.sort_by_key(|(until, _)| *until);
+        self.discounts.dedup_by_key(|(until, _)| *until);
+        self.discounts.truncate(DISCOUNTS_MAX);
         Self {
             author: self.author.and_then(short),
+            refers_to: self.refers_to.as_deref().map(plain).and_then(short),
+            former_amount: self.former_amount.filter(money),
             reference: self.reference.as_deref().map(plain).and_then(short),
             date: self.date.filter(day),
             due: self.due.filter(day),
@@ -195,6 +260,15 @@ impl Reading {
             ..self
         }
     }
+}
+
+fn text(text: &str) -> Option<Value> {
+    (!text.is_empty()).then(|| Value::text(text))
+}
+
+fn named<const N: usize>(fields: [(&str, Option<Value>); N]) -> impl Iterator<Item = (FieldName, Value)> {
+    let name = |name| FieldName::parse(name).expect("the schema has this name");
+    fields.into_iter().filter_map(move |(field, value)| Some((name(field), value?)))
 }
 
 impl Category {

@@ -180,6 +180,14 @@ allod_protocol::refusals! {
     Corrects { identifier: Text } = "import-skip-corrects";
     /// A reading that lies between the meter's regular ones.
     BetweenReadings { } = "import-skip-between-readings";
+    /// A row of a meter's table that holds another quantity, such as reactive energy.
+    NotEnergy { } = "import-skip-not-energy";
+    /// A column of a meter's table whose numbers are in no reading.
+    ColumnNotCounted { column: Text } = "import-skip-column-not-counted";
+    /// A row of a second meter, in a table that says of none what it measures.
+    OtherMeter { } = "import-skip-other-meter";
+    /// A counter that is lower than before, as after a change of the meter.
+    CounterFell { } = "import-skip-counter-fell";
     /// A sheet from which no record could be read.
     NoTable { } = "import-skip-no-table";
     /// The entries of a health export that are something else than steps, sleep, weight or pulse.

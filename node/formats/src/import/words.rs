@@ -28,6 +28,7 @@ static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
 pub(super) struct Words {
     pub(super) columns: Columns,
     pub(super) cells: Cells,
+    pub(super) meters: Meters,
     measures: Measures,
     dates: Dates,
 }
@@ -66,6 +67,39 @@ pub(super) struct Cells {
     undone: HashSet<String>,
     pending: HashSet<String>,
     nothing: HashSet<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Meters {
+    pub(super) electricity: Stems,
+    pub(super) gas: Stems,
+    pub(super) water: Stems,
+    pub(super) drawn: Stems,
+    pub(super) fed_in: Stems,
+    pub(super) generated: Stems,
+    pub(super) other: Stems,
+    pub(super) part: Stems,
+    pub(super) counter: Stems,
+    pub(super) register: Stems,
+    pub(super) start: Stems,
+    pub(super) end: Stems,
+    pub(super) hour: Stems,
+}
+
+/// Words, of which one that ends with `*` counts anywhere in another.
+#[derive(Debug, Deserialize)]
+pub(super) struct Stems(Vec<String>);
+
+impl Stems {
+    /// Whether one of them is in a plain name.
+    pub(super) fn are_in(&self, plain: &str) -> bool {
+        let is_in = |word: &String| match word.strip_suffix('*') {
+            Some(stem) => plain.contains(stem),
+            None => plain.split('_').any(|other| other == word),
+        };
+        self.0.iter().any(is_in)
+    }
 }
 
 #[derive(Debug, Deserialize)]

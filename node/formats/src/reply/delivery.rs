@@ -4,8 +4,10 @@
 //! sender or its subject is that of a report.
 
 use itertools::Itertools;
-use mailparse::{MailHeaderMap, ParsedMail};
+use mail_parser::Message;
 use serde::{Deserialize, Serialize};
+
+use crate::mime;
 
 /// What happened to a mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,11 +38,10 @@ fn has(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| text.contains(phrase))
 }
 
-/// What a mail reports. `mail` is missing if its parts can't be told apart, and `text` is what a person would read.
-pub(super) fn reported(bytes: &[u8], mail: Option<&ParsedMail<'_>>, text: &str) -> Option<Delivery> {
-    let (headers, body) = mailparse::parse_headers(bytes).ok()?;
-    let header = |name: &str| headers.get_first_value(name).unwrap_or_default().to_lowercase();
-    let (media, subject) = (header("content-type"), header("subject"));
+/// What a mail reports. `raw` is its undecoded body, and `text` is what a person would read.
+pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
+    let header = |name: &'static str| mail.header_raw(name).unwrap_or_default().trim().to_lowercase();
+    let (media, subject) = (header("content-type"), mail.subject().unwrap_or_default().to_lowercase());
     let is_report = media.starts_with("multipart/report");
     if is_report && has(&media, "disposition-notification|feedback-report") {
         return Some(Delivery::Other);
@@ -49,15 +50,15 @@ pub(super) fn reported(bytes: &[u8], mail: Option<&ParsedMail<'_>>, text: &str) 
     let (is_daemon, has_subject) = (has(&header("from"), DAEMONS), has(&subject, FAILURE_SUBJECTS));
     // A clerk may forward a bounce, or write about one. A notice of absence has no return path either.
     let says_so = has_subject || text.contains("Could not be delivered to");
-    if !(is_report || names_failed || is_daemon || (says_so && header("return-path").trim() == "<>")) {
+    if !(is_report || names_failed || is_daemon || (says_so && header("return-path") == "<>")) {
         return None;
     }
-    let raw = String::from_utf8_lossy(bytes.get(body..).unwrap_or_default());
-    let status = mail.and_then(|mail| mail.parts().find(|part| part.ctype.mimetype.ends_with("delivery-status")));
-    if let Some(delivery) = status.and_then(|part| action(&part.get_body().ok()?)).or_else(|| action(&raw)) {
+    let status = mail.parts.iter().find(|part| mime::media_type(part).ends_with("delivery-status"));
+    let status = status.and_then(|part| mime::content(mail, part)).unwrap_or_default();
+    if let Some(delivery) = action(&String::from_utf8_lossy(&status)).or_else(|| action(raw)) {
         return Some(delivery);
     }
-    let prose = if text.trim().is_empty() { &raw } else { text };
+    let prose = if text.trim().is_empty() { raw } else { text };
     let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)].split_whitespace().join(" ");
     let prose = prose.to_lowercase();
     if has(&subject, DELAY_SUBJECTS) || has(&prose, DELAYS) {

@@ -43,7 +43,7 @@ fn a_reply_gives_its_words_once_and_its_files_without_logos() {
         "From: jo@shop.example\nContent-Type: multipart/mixed; boundary=a\n\n--a\n\
          Content-Type: multipart/alternative; boundary=b\n\n--b\n\n \n--b\nContent-Type: text/html\n\n\
          <style>p{}</style><!-- > --><p>Voil&agrave;\n&lt;b&gt; &#27;[2J&#x202e;R-12345678</p><br><br>A&B\n--b\n\n\
-         Again\n--b--\n--a\nContent-Type: image/png\nContent-ID: <logo>\n\nPNG\n--a\nContent-Type: text/plain\n\
+         \n--b--\n--a\nContent-Type: image/png\nContent-ID: <logo>\n\nPNG\n--a\nContent-Type: text/plain\n\
          Content-Disposition: attachment; filename=\"../../data.csv\"\n\na,b\n--a--\n",
     );
     assert_eq!(read.text, "Voilà <b> [2JR-12345678\n\nA&B");

@@ -123,3 +123,13 @@ fn a_zone_is_known_in_any_capitals() {
     let event = calendar(&["SUMMARY:Dentist|DTSTART;TZID=america/NEW_york:20260105T090000"], "");
     assert_eq!(rows(&event, "from"), ["2026-01-05T14:00:00Z"]);
 }
+
+#[test]
+fn a_moved_occurrence_keeps_its_identity_in_whichever_zone_it_is_named() {
+    let moved = |occurrence: &str| {
+        let event = format!("UID:7|SUMMARY:Choir|RECURRENCE-ID{occurrence}|DTSTART:20260715T170000Z");
+        calendar(&[&event], "").records.remove(0).identity.given.unwrap()
+    };
+    assert_eq!(moved(";TZID=Europe/Paris:20260714T190000"), moved(":20260714T170000Z"));
+    assert_ne!(moved(":20260721T170000Z"), moved(":20260714T170000Z"));
+}

@@ -89,7 +89,10 @@ async fn a_mail_with_a_monstrous_structure_comes_without_parts_and_hides_no_othe
     let (mut imap, server) = scripted(&[&first, &[fetched(1, ""), fetched(2, ""), "TAG OK".into()].concat()]);
     imap.0.allow_large_answers();
     let heads = imap.heads(&[1, 2, 3, 5]).await.unwrap();
-    assert_eq!(Vec::from_iter(heads.iter().map(|head| (head.uid, head.parts.len()))), [(1, 0), (2, 0), (3, 100)]);
+    assert_eq!(
+        Vec::from_iter(heads.iter().map(|head| (head.uid, head.may_have_files))),
+        [(1, true), (2, true), (3, true)]
+    );
     assert!(server.await.unwrap()[1].starts_with("a2 UID FETCH 1:2,5 (UID INTERNALDATE RFC822.SIZE BODY.PEEK["));
 }
 
@@ -111,19 +114,10 @@ async fn a_flood_or_a_false_length_ends_the_connection() {
 #[tokio::test]
 async fn only_what_was_asked_for_comes_back_and_a_name_adds_no_command() {
     let long = "* 1 FETCH (UID 7 BODY[1] \"123456\")\r\nTAG OK";
-    let (mut imap, server) = scripted(&["* SEARCH 7\r\nTAG OK", long, long, long, "TAG NO \x1b[2Jgone"]);
+    let (mut imap, server) = scripted(&["* SEARCH 7\r\nTAG OK", long, long, "TAG NO \x1b[2Jgone"]);
     assert!(matches!(imap.examine("x\"\r\na9 DELETE INBOX").await, Err(Error::Rejected(_))));
     assert_eq!(imap.uids_after(7).await, Ok(Vec::new()));
     assert_eq!((imap.mail(7, 4).await, imap.mail(8, 9).await), (Ok(Some(b"1234".to_vec())), Ok(None)));
-    let part = Part {
-        section: "1".into(),
-        media_type: String::new(),
-        name: None,
-        encoding: Encoding::Identity,
-        size: 1,
-        is_enclosed: false,
-    };
-    assert_eq!(imap.part(7, &part, 5).await, Ok(None));
     assert_eq!(imap.examine("x").await, Err(Error::Rejected("[2Jgone".into())));
     assert_eq!(server.await.unwrap()[0], "a1 UID SEARCH UID 8:*");
 }

@@ -1,10 +1,12 @@
 //! The screens of all documents and of one, and the parts that other screens show about them.
 
+mod debt;
 pub(crate) mod news;
 
 use allod_api::{
     AcceptDocuments, BillState, BillWarning, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS,
-    DOCUMENT_KIND, DocumentJson, ListDocuments, PayDocument, ShowDocument, Url, WAITING_DOCUMENT_KIND,
+    DOCUMENT_KIND, DocumentJson, INVOICE_KIND, ListDocuments, PayDocument, ShowDocument, Subtype, Url,
+    WAITING_DOCUMENT_KIND,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
@@ -30,6 +32,7 @@ pub fn routes() -> Routes {
         .post("/documents/{id}/correct", correct)
         .post("/documents/{id}/paid", paid)
         .post("/documents/{id}/confirm", confirm)
+        .post("/documents/{id}/join", debt::join)
 }
 
 async fn list(context: PageContext, wanted: FormData) -> PageResult {
@@ -85,10 +88,12 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
 
 /// Whether only the document itself says that it is from its company.
 fn is_only_claimed(one: &DocumentJson) -> bool {
-    use BillWarning::{LookAlike, NeverPaid, UnconfirmedSender, UnknownSender};
-    let is_doubt = |warning: &BillWarning| matches!(warning, UnconfirmedSender | UnknownSender | LookAlike | NeverPaid);
+    let is_doubt =
+        |warning: &BillWarning| !matches!(warning, BillWarning::AccountChanged | BillWarning::UnknownAccount);
     // A paper that asks for no money gets no warning, whoever sent it.
-    let is_unjudged = !one.is_bill_or_credit() && one.amount.is_none() && !one.confirmed;
+    let is_unjudged = !one.is_bill_or_credit()
+        && (one.amount.is_none() || one.subtype == Some(Subtype::PriceNotice))
+        && !one.confirmed;
     one.received.is_some() && (is_unjudged || one.warnings.iter().any(is_doubt))
 }
 
@@ -111,7 +116,7 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
                 span.name { (link_to(one.path(), one.heading())) }
                 @if let Some(amount) = one.shown("amount") { span.end.yours { (bdi(&amount)) } }
             }
-            @if one.state != BillState::None || !one.warnings.is_empty() { p { (one.line()) } }
+            @if !one.standing_ids().is_empty() || !one.warnings.is_empty() { p { (one.line()) } }
             p.small.soft {
                 @for (place, fact) in company.into_iter().chain(facts).enumerate() {
                     @if place > 0 { " · " }
@@ -127,7 +132,8 @@ async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Mark
     let lent = Lent::all(context).await?;
     let holders = lent.having(|selector| matches!(parts(selector), (DOCUMENT_KIND, "*", _)));
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let ids: Vec<(&str, &str)> = waiting.iter().map(|one| ("document", one.id())).collect();
+    let ids: Vec<(&str, &str)> =
+        waiting.iter().flat_map(DocumentJson::waiting_ids).map(|id| ("document", id)).collect();
     Ok(html! {
         section.part {
             p {
@@ -153,19 +159,30 @@ async fn one(context: PageContext, id: String) -> PageResult {
 fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData, String)>) -> PageResult {
     let locale = locale();
     let one = Worded::new(one, &locale);
-    let is_shown = |name: &&str| *name != "payable" || one.payable != one.amount;
+    let is_shown = |name: &&str| match *name {
+        "payable" => one.payable != one.amount && one.payments.is_empty() && one.papers.is_empty(),
+        "due" => one.category == DOCUMENT_CATEGORIES[0],
+        _ => true,
+    };
     context.screen(Tab::Bills, allod_messages::plain(&one.title)).show(html! {
         (back("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
-            @if let Some(amount) = one.shown("amount") { p.lead { b.yours { (bdi(&amount)) } } }
-            (warnings(context, one))
+            @if let Some(left) = one.shown("left").filter(|_| one.has_other_rest()) {
+                p.lead { (msg!("documents-left-of", left = bold(bdi(&left)), amount = one.shown("amount").unwrap_or_default())) }
+            } @else if let Some(amount) = one.shown("amount") {
+                p.lead { b.yours { (bdi(&amount)) } }
+            }
+            @if one.is_alarming() { (warnings(context, one)) }
             (payment(context, one))
+            @if !one.is_alarming() { (warnings(context, one)) }
+            (debt::question(context, one))
             @if one.waiting { (link_line("/documents?waiting=true", msg!("documents-news-waiting", count = 1_u64))) }
         }
-        section.part {
+        (debt::history(context, one))
+        div.beside { section.part {
             dl.record {
-                @for name in ["payable", "date", "due", "author", "reference", "iban"].into_iter().filter(is_shown) {
+                @for name in ["payable", "vat", "date", "due", "author", "reference", "iban"].into_iter().filter(is_shown) {
                     @if let Some(value) = one.shown(name) { (row(name, bdi(&value))) }
                 }
                 @if let Some(company) = &one.company {
@@ -177,8 +194,8 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
             @if let Some(original) = &one.original {
                 (second_action_to(files::link(original), "documents-download"))
             }
-        }
-        (correction(context, one, refused))
+            (correction(context, one, refused))
+        } (debt::text(one)) }
         div.actions {
             (link_to(record_path(&one.document), "documents-record"))
             (link_to(Url::new("/remove").with("path", &one.document), "page-remove-do"))
@@ -218,18 +235,24 @@ fn warnings(context: &PageContext, one: Worded<'_>) -> Markup {
 fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
     let is_guess = one.is_guessed("paid_by");
     html! {
-        @if one.state != BillState::None {
+        @if !one.standing_ids().is_empty() {
             p {
-                @for id in one.standing_ids() { (one.say(id)) " " }
+                @for id in one.standing_ids().into_iter().filter(|id| *id != "documents-left") { (one.say(id)) " " }
                 @if let Some(id) = one.why_not_due_id() { (say(id)) " " }
                 @if let Some(by) = &one.paid_by { (link_to(record_path(by), "documents-see-payment")) }
             }
+        }
+        @if one.state != BillState::None {
             form.actions #paid method="post" action=(context.to(one.path() + "/paid")) {
-                @if one.state != BillState::Paid { (second_button("documents-mark-paid")) }
+                @if one.state == BillState::Credit || one.reminded.is_some() {
+                    (second_button("documents-mark-settled"))
+                } @else if one.state != BillState::Paid {
+                    (second_button("documents-mark-paid"))
+                }
                 @if is_guess {
                     button.second name="payment" value=[&one.paid_by] { (say("documents-is-payment")) }
                     (value_button("undo", "true", "documents-is-not-payment"))
-                } @else if one.state == BillState::Paid {
+                } @else if one.state == BillState::Paid && (one.marked_paid || one.is_settled() || one.payable.is_some()) {
                     (value_button("undo", "true", "documents-mark-unpaid"))
                 }
             }
@@ -239,10 +262,11 @@ fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
 
 /// Renders the form with all that was read. It is open while any of that is a guess.
 fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData, String)>) -> Markup {
-    let has_guesses = one.guessed.iter().any(|name| name != "paid_by");
+    let has_guesses = one.guessed.iter().any(|name| !["paid_by", "left"].contains(&name.as_str()));
     let is_offered = |name: &&str| match *name {
         "category" | "iban" | "direct_debit" => false,
         "payable" => one.payable.is_some(),
+        "author" => !one.from_shop,
         _ => true,
     };
     let value = |name: &str| match (&refused, one.value(name)) {
@@ -350,12 +374,12 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
 
 /// Renders a document's warnings and the link to its screen, for the screen of its record.
 pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, PageError> {
-    if context.is_company() || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&parts(record).0) {
+    if context.is_company() || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND].contains(&parts(record).0) {
         return Ok(Markup::default());
     }
     let one = context.call_if_any(ShowDocument::new(id_of(record))).await?;
     Ok(html! {
-        @if let Some(one) = one.filter(|one| one.original.is_some() || !one.warnings.is_empty()) {
+        @if let Some(one) = one.filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty()) {
             @let locale = locale();
             @let one = Worded::new(&one, &locale);
             p { (one.line()) (link_to(one.path(), "documents-look")) }

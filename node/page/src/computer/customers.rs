@@ -173,6 +173,7 @@ fn download_form(context: &PageContext, count: usize, search: Option<&str>, purp
         form.note #download method="post" action=(context.to("/downloads")) {
             (subheading("downloads-form"))
             (paragraph(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" }))
+            (aside("downloads-zeros"))
             input type="hidden" name="q" value=[search];
             input type="hidden" name="purpose" value=[purpose];
             (second_submit(msg!("downloads-form-do", count)))

@@ -8,8 +8,8 @@ mod undo;
 use std::{collections::BTreeSet, sync::Mutex};
 
 use allod_api::{
-    BroughtState, HeldBackJson, ImportFile, ImportJson, ImportedJson, ListImports, RemovePath, SetFields, SetItemJson,
-    SkippedJson,
+    BroughtState, HeldBackJson, IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports, RemovePath,
+    SetFields, SetItemJson, SkippedJson,
 };
 use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
@@ -48,6 +48,7 @@ pub fn routes() -> Routes {
         .post("/import/list/{place}", list::answer)
         .get_post("/import/table/{place}", table::ask, table::answer)
         .get_post("/import/table/{place}/check", table::check, table::confirm)
+        .post("/import/replace/{place}", replace)
         .get("/import/how/{export}", how)
         .get_post("/import/held", held, choose_values)
         .get_post("/import/{id}/undo", undo::ask, undo::undo)
@@ -72,6 +73,8 @@ struct Outcome {
     table: Option<Table>,
     /// The file and the request that imports it, if it is a company's list that waits for its column of numbers.
     list: Option<(Bytes, ImportFile)>,
+    /// The same, if it contradicts known values and waits for a yes.
+    contradicting: Option<(Bytes, ImportFile)>,
 }
 
 /// A table, and how it is understood with the answers so far.
@@ -83,7 +86,7 @@ struct Table {
 
 impl Outcome {
     const fn new(name: String, read: Result<ImportedJson, String>) -> Self {
-        Self { name, read, is_packed: false, table: None, list: None }
+        Self { name, read, is_packed: false, table: None, list: None, contradicting: None }
     }
 
     /// Whether it is imported only after the person has answered.
@@ -243,7 +246,10 @@ async fn import_file(
 
 async fn send(context: &PageContext, request: ImportFile, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let (understood, read) = match context.page.client().upload(request, body).await {
+    let answer = context.page.client().upload(request.clone(), body).await;
+    let contradicts = matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
+    let contradicting = contradicts.then(|| (bytes.clone(), request));
+    let (understood, read) = match answer {
         Ok(answer) => (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
         Err(ClientError::Answered(error)) if is_refusal(&error) => {
             (error.table.clone().map(|table| allod_client::read(*table)).transpose()?, Err(context.reason(&error)))
@@ -251,7 +257,18 @@ async fn send(context: &PageContext, request: ImportFile, name: String, bytes: B
         Err(error) => return Err(error),
     };
     let table = understood.map(|understood| Table { bytes, understood });
-    Ok(Outcome { table, ..Outcome::new(name, read) })
+    Ok(Outcome { table, contradicting, ..Outcome::new(name, read) })
+}
+
+/// Imports a file although it contradicts known values. The form names it, since another tab may have uploaded others.
+async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
+    let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
+    let outcome = outcomes.get(place).filter(|outcome| outcome.name.trim() == sent.one("file"));
+    if let Some(Outcome { name, contradicting: Some((bytes, request)), .. }) = outcome.cloned() {
+        let sending = send(&context, request.replace(true).import(import_of(&outcomes)), name, bytes);
+        table::keep(&context, place, sending.await.map_err(|error| context.trouble(&error))?);
+    }
+    Ok(go("/import/done"))
 }
 
 /// The names of an import's files.
@@ -390,7 +407,7 @@ async fn done(context: PageContext) -> PageResult {
     context.screen(Tab::Data, "page-import-title").show(html! {
         (back("/import", "page-import-title"))
         (top)
-        @for (place, outcome) in &shown { (outcome_section(*place, outcome)) }
+        @for (place, outcome) in &shown { (outcome_section(&context, *place, outcome)) }
         @if !originals.is_empty() { p { (msg!("files-returned", count = originals.len())) } }
         @if !passed_over.is_empty() {
             details {
@@ -413,12 +430,16 @@ async fn done(context: PageContext) -> PageResult {
     })
 }
 
-fn outcome_section(place: usize, outcome: &Outcome) -> Markup {
+fn outcome_section(context: &PageContext, place: usize, outcome: &Outcome) -> Markup {
     html! {
         section.part {
             h2 { span.yours { (bdi(&outcome.name)) } }
             @match &outcome.read {
                 Err(why) if outcome.waits() => { p { (why) } (action_to(table::path(place), "page-table-answer")) }
+                Err(why) if outcome.contradicting.is_some() => {
+                    p { (why) }
+                    (context.actions_form(format!("/import/replace/{place}"), value_button("file", &outcome.name, "page-import-replace")))
+                }
                 Err(why) => div.note.bad role="alert" { p { b { (why) } " " (say("page-trouble-safe")) } },
                 Ok(answer) => {
                     (file(answer))
@@ -426,9 +447,9 @@ fn outcome_section(place: usize, outcome: &Outcome) -> Markup {
                         (link_line("/import/how/bank", "page-import-pdf"))
                     }
                     @if let Some(read) = &answer.table {
-                        @if !read.rows.is_empty() {
+                        @if read.has_preview() {
                             h3 { (say(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
-                            (table::payments(read))
+                            (table::preview(read))
                         }
                         @if outcome.table.is_some() { (link_line(table::path(place), "page-table-correct")) }
                     }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{GiveBack, GrantJson, ShowGrant, Url};
-use allod_messages::things::parts;
+use allod_api::{GiveBack, GrantJson, INVOICE_KIND, ShowGrant, Url};
+use allod_messages::things::{kind_label, parts};
 use allod_protocol::step::command::GrantState;
 use maud::{Markup, html};
 
@@ -27,7 +27,12 @@ fn row(grant: &GrantJson) -> Markup {
     html! {
         div.row {
             span {
-                (mention_theirs(&grant.selectors)) br; (soft(state))
+                @if grant.is_gift() && kinds.iter().eq([&INVOICE_KIND]) {
+                    (kind_label(&locale(), INVOICE_KIND))
+                } @else {
+                    (mention_theirs(&grant.selectors))
+                }
+                br; (soft(state))
                 @if grant.is_gift() {
                     @for kind in kinds {
                         " " (link_to(Url::new("/data").part(kind), "page-gift-see"))

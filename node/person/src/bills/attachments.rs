@@ -1,4 +1,4 @@
-//! Imports the attachments of companies' mail as documents, without duplicates.
+//! Imports the files of companies' mail as documents, and the mails that are a bill or a notice themselves.
 //!
 //! The file is stored first, then its record, then the note that it was seen. A crash between any two leaves what the
 //! next call completes.
@@ -25,7 +25,10 @@ use allod_app::{
     },
 };
 use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::import::{mail::Sender, paper};
+use allod_formats::import::{
+    mail::Sender,
+    paper::{self, Category, Paper, Reading, Subtype},
+};
 use allod_protocol::{
     model::{
         codec::Coded,
@@ -58,7 +61,7 @@ pub enum ImportOutcome {
     New,
     /// It was kept before, and may have been removed since.
     Known,
-    /// It is neither a PDF nor an invoice, or the person said that its sender is not a company.
+    /// The person said that its sender is not a company.
     NoDocument,
     /// Its sender, or all senders that are not trusted, have stored as much as they may.
     NoRoom,
@@ -91,24 +94,74 @@ pub fn last_refused(api: &Api) -> Option<Timestamp> {
     Some(api.kept::<LastRefused>().0.load(Ordering::Relaxed)).filter(|at| *at > 0).map(Timestamp::from_millis)
 }
 
-/// Imports a file as a document, unless it is known. While documents are lent, it waits for the user's approval.
-///
-/// `sender` describes this mail alone, so that `proven` says whether the provider confirmed it. `arrived` is when the
-/// provider received it, which the sender can't choose.
+/// The mail that brings a document.
+pub struct Envelope<'m> {
+    /// It describes this mail alone, so that `proven` says whether the provider confirmed it.
+    pub sender: &'m Sender,
+    /// When the provider received it, which the sender can't choose.
+    pub arrived: Timestamp,
+    pub digest: u64,
+    pub subject: &'m str,
+}
+
+/// What a mail brings.
+pub enum Content {
+    File(Paper, Vec<u8>),
+    /// Its own words.
+    Words(Reading),
+}
+
+/// Reads a file of a mail in the sandbox. Returns `None` unless it is a PDF or an invoice.
 ///
 /// # Errors
-/// Nothing can be stored or parsed now. No file causes an error by its content.
-pub async fn import(
-    api: &Api,
-    name: String,
-    bytes: Vec<u8>,
-    sender: &Sender,
-    arrived: Timestamp,
-) -> Reply<ImportOutcome> {
+/// Nothing can be parsed now. No file causes an error by its content.
+pub async fn read(name: String, bytes: Vec<u8>) -> Reply<Option<Content>> {
+    let read = move || match paper::read(&bytes, &name) {
+        Ok(paper) => Ok(paper.map(|paper| Content::File(paper, bytes))),
+        Err(why) => Err(Failure::stopped(why, &safe_name(&name))),
+    };
+    blocking(read).await
+}
+
+impl Content {
+    pub fn reading(&mut self) -> &mut Reading {
+        match self {
+            Self::File(Paper { reading, .. }, _) | Self::Words(reading) => reading,
+        }
+    }
+
+    pub fn is_bill(&self) -> bool {
+        let (Self::File(Paper { reading, .. }, _) | Self::Words(reading)) = self;
+        reading.category != Category::Other
+    }
+
+    /// A mail that may hold a bill which could not be read.
+    pub fn unread(text: String) -> Self {
+        Self::Words(Reading { subtype: Some(Subtype::Unread), text, ..Reading::default() })
+    }
+}
+
+/// Imports a document, unless it is known. While documents are lent, it waits for the user's approval.
+pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<ImportOutcome> {
+    let &Envelope { sender, arrived, digest, subject } = mail;
     let turn = api.kept::<ImportLock>();
     let mut held = turn.0.lock().await;
     let (last, quota) = &mut *held;
-    let (original, bytes) = blocking(move || Ok((paper::fingerprint(&bytes), bytes))).await?;
+    let (mut original, mut item, size) = match &content {
+        Content::File(paper, _) => (paper.original.clone(), paper.item(), paper.bytes),
+        Content::Words(reading) => {
+            let own = paper::fingerprint(format!("mail {} {digest} {}", sender.sender, reading.text).as_bytes());
+            let title = if subject.is_empty() { &sender.name } else { subject };
+            let mut item = ImportItem::new(paper::record_of(&own), reading.fields(title));
+            item.identity.given = Some(format!("sha256:{own}"));
+            (own, item, reading.text.len() as u64)
+        }
+    };
+    // Whoever sends a company's file first must not make it theirs, so another confirmed sender's copy is kept too.
+    if sender.proven && came_from_another(api, &item.record, &sender.sender).await? {
+        original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
+        (item.record, item.identity.given) = (paper::record_of(&original), Some(format!("sha256:{original}")));
+    }
     let (mark, record) = (fingerprint(original.as_bytes()), paper::record_of(&original));
     if api.row::<SeenFiles>().await?.files.contains(&mark) {
         return Ok(ImportOutcome::Known);
@@ -118,28 +171,25 @@ pub async fn import(
         return note(api, Some(mark), None).await.map(|()| ImportOutcome::Known);
     }
     let Some(company) = company(api, sender).await? else { return Ok(ImportOutcome::NoDocument) };
-    let (from, size) = (sender.proven.then_some(sender.sender.as_str()), bytes.len() as u64);
+    let from = sender.proven.then_some(sender.sender.as_str());
     // Counting reads every document, so it is done again only before a file is rejected.
     if !quota.as_ref().is_some_and(|quota| quota.fits(from, size)) {
-        let all = Vec::from_iter(listing::read(api, "").await?.into_iter().map(|one| (one.document, one.is_trusted)));
+        let debts = listing::read(api, "").await?.into_iter();
+        let all =
+            Vec::from_iter(debts.flat_map(|one| one.papers.into_iter().map(move |paper| (paper, one.is_trusted))));
         if !quota.insert(Quota::of(&all)).fits(from, size) {
             api.kept::<LastRefused>().0.store(api.now().as_millis(), Ordering::Relaxed);
             return Ok(ImportOutcome::NoRoom);
         }
     }
-    let read = blocking(move || match paper::read(&bytes, &name) {
-        Ok(paper) => Ok((paper, bytes)),
-        Err(why) => Err(Failure::stopped(why, &safe_name(&name))),
-    });
-    let (Some(paper), bytes) = read.await? else { return Ok(ImportOutcome::NoDocument) };
 
     // A provider gives whole seconds, and the warnings need to know which of two bills came first.
     let millis = arrived.as_millis().min(api.now().as_millis());
     *last = if millis / 1_000 == *last / 1_000 { millis.max(*last + 1) } else { millis };
     let received = i64::try_from(*last).ok().and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
-    let mut item = paper.item();
     let mut add = |name, value| item.fields.push((FieldName::parse(name).expect("these names are plain words"), value));
     add("company", Value::text(company));
+    add("mail_digest", Value::text(format!("{digest:016x}")));
     add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| internal("clock"))?)));
     if sender.proven {
         add("sender", Value::text(&sender.sender));
@@ -154,7 +204,10 @@ pub async fn import(
         quota.add(from, size);
     }
     // The file is deleted unless this guard or a record names it.
-    let _file = files::put(api, &paper.file_name, &bytes).await?;
+    let _file = match &content {
+        Content::File(paper, bytes) => Some(files::put(api, &paper.file_name, bytes).await?),
+        Content::Words(_) => None,
+    };
     Ok(if write(api, item, Some(mark)).await? { ImportOutcome::New } else { ImportOutcome::Known })
 }
 
@@ -182,7 +235,21 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
 
 async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     let record = record.to_string();
-    with_index(api, move |index| index.text(&record, files::ORIGINAL).is_some()).await
+    with_index(api, move |index| {
+        [files::ORIGINAL, "mail_digest"].iter().any(|field| index.text(&record, field).is_some())
+    })
+    .await
+}
+
+/// Whether a mail brought this document, and was not confirmed as this sender's.
+async fn came_from_another(api: &Api, record: &RecordPath, sender: &str) -> Reply<bool> {
+    let (id, sender) = (record.id.to_string(), sender.to_owned());
+    with_index(api, move |index| {
+        let mut records = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].into_iter().map(|kind| format!("{kind}/{id}"));
+        records
+            .any(|it| index.text(&it, "received_at").is_some() && index.text(&it, "sender").as_ref() != Some(&sender))
+    })
+    .await
 }
 
 /// The register's name of a sender, or `None` if the person took it off the list.

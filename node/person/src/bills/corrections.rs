@@ -1,17 +1,19 @@
-//! Corrects a document's values, marks a bill as paid, and confirms its sender.
+//! Corrects a paper's values, says which debt it is about, marks a bill as paid, and confirms its sender.
 
 use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_app::{
     index::with_index,
     server::{Api, Reply, bad_parameter, input::record_path},
 };
+use allod_core::failure::NodeRefusal;
 use allod_protocol::model::{
     refusal::Refusal,
     value::{Scalar, Value},
 };
 
 use super::{
-    document::{BY_HAND, Confirmations, Document, Origin},
+    debts::Joins,
+    document::{BY_HAND, Confirmations, Document, OTHER, Origin},
     listing::ListedDocument,
 };
 use crate::companies::stored_record;
@@ -64,22 +66,38 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
         }
         None => BY_HAND.to_owned(),
     };
-    stored_record::set(api, &bill.document.record(), vec![("paid_by", Value::text(by))]).await
+    // The mark is on the newest paper, so that a correction or a credit note that comes later still counts.
+    let newest = bill.papers.last().unwrap_or(&bill.document);
+    stored_record::set(api, &newest.record(), vec![("paid_by", Value::text(by))]).await
 }
 
-/// Takes back the person's mark, and rules out the payment that is shown.
-pub async fn mark_unpaid(api: &Api, bill: &ListedDocument) -> Reply<()> {
-    if let Some(payment) = bill.json.paid_by.clone() {
-        let id = bill.document.id.clone();
-        api.change_row(move |confirmations: &mut Confirmations| confirmations.not_paid_by.extend([(id, payment)]))
-            .await?;
+/// Rules out one payment, or the one that is only guessed. Otherwise it rules out all, and takes back the person's mark.
+pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
+    let named = payment.map(|by| format!("transaction/{}", by.strip_prefix("transaction/").unwrap_or(&by)));
+    let one = named.or_else(|| bill.json.paid_by.clone().filter(|_| bill.json.is_guessed("paid_by")));
+    let all = bill.json.payments.iter().map(|payment| payment.record.clone()).filter(|_| one.is_none());
+    let denied = Vec::from_iter(all.chain(one.clone()).map(|payment| (bill.document.id.clone(), payment)));
+    api.change_row(move |confirmations: &mut Confirmations| confirmations.not_paid_by.extend(denied)).await?;
+    for paper in bill.papers.iter().filter(|paper| one.as_ref().is_none_or(|one| paper.paid_by == *one)) {
+        remove(api, &paper.record(), "paid_by").await?;
     }
     // A bill may say by itself that nothing is left to pay.
-    let is_prepaid = bill.document.payable.is_some_and(|payable| payable.is_zero());
-    for name in ["paid_by"].into_iter().chain(is_prepaid.then_some("payable")) {
-        remove(api, &bill.document.record(), name).await?;
+    if one.is_none() && bill.document.payable.is_some_and(|payable| payable.is_zero()) {
+        remove(api, &bill.document.record(), "payable").await?;
     }
     Ok(())
+}
+
+/// Notes that a paper is about the debt of another, or about none but its own.
+pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Reply<()> {
+    if let Some(other) = other {
+        let differs = !paper.currency.is_empty() && !other.currency.is_empty() && paper.currency != other.currency;
+        if differs || paper.id == other.id || [paper, other].iter().any(|one| one.category == OTHER) {
+            return Err(NodeRefusal::DocumentsNotJoined {}.into());
+        }
+    }
+    let (id, other) = (paper.id.clone(), other.map(|other| other.id.clone()));
+    api.change_row(move |joins: &mut Joins| drop(joins.0.insert(id, other))).await.map(drop)
 }
 
 /// Vouches for a document's issuer and for the account that it names, or takes all of that back.

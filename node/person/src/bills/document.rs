@@ -1,8 +1,10 @@
 //! One document as its record describes it, and what the user confirmed or denied.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, WAITING_DOCUMENT_KIND, is_shared_sender};
+use allod_api::{
+    ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND, is_shared_sender,
+};
 use allod_app::server::rows::Row;
 use allod_core::finance::row::{Row as Record, compact, label};
 use allod_formats::import::mail::key;
@@ -15,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::non_empty;
 
 pub const BILL: &str = "bill";
+pub const CREDIT_NOTE: &str = "credit_note";
 pub const OTHER: &str = "other";
 /// The value of `paid_by` if the person marked a bill as paid and named no payment.
 pub const BY_HAND: &str = "me";
@@ -34,6 +37,8 @@ pub enum Origin {
     Unconfirmed,
     /// A mail from this confirmed sender.
     Mail(String),
+    /// An invoice from the connected shop with this id.
+    Shop(String),
 }
 
 #[derive(Clone, Default)]
@@ -44,8 +49,12 @@ pub struct Document {
     /// The whole host of a confirmed sender, where that is more than its registered domain.
     pub host: String,
     pub received: Option<jiff::Timestamp>,
+    /// The digest of the mail that brought it.
+    pub mail: String,
     pub title: String,
+    pub file_name: String,
     pub category: String,
+    pub subtype: Option<Subtype>,
     /// The company's name, and whether the person typed it.
     pub company: String,
     pub is_company_typed: bool,
@@ -59,8 +68,14 @@ pub struct Document {
     pub is_due_typed: bool,
     pub amount: Option<Decimal>,
     pub payable: Option<Decimal>,
+    pub vat: Option<Decimal>,
+    pub former_amount: Option<Decimal>,
+    /// The last day of each discount, and what it takes off.
+    pub discounts: Vec<(Date, Decimal)>,
     pub currency: String,
     pub reference: String,
+    /// The number of the invoice that it corrects or credits.
+    pub refers_to: String,
     /// The accounts that it names, with [`ACCOUNT_SEPARATOR`] between them.
     pub account: String,
     pub is_debited: bool,
@@ -78,7 +93,14 @@ impl Document {
         let mut guessed: Vec<String> = serde_json::from_str(record.text("guessed")).unwrap_or_default();
         guessed.retain(|name| !record.is_typed(name) && !record.text(name).is_empty());
         // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
-        let own = |name: &str| if record.is_given() { String::new() } else { text(name) };
+        let own = |name: &str| if record.is_given() && !record.is_typed(name) { String::new() } else { text(name) };
+        let discounts: BTreeMap<String, serde_json::Value> =
+            serde_json::from_str(record.label("discounts")).unwrap_or_default();
+        let discount = |(until, amount): (String, serde_json::Value)| {
+            Some((until.parse().ok()?, money(amount.to_string().trim_matches('"'))?))
+        };
+        let is_other = ["", OTHER].contains(&record.label("category"));
+        let subtype = Subtype::parse(record.label("subtype"));
         let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
         let is_by_hand =
             record.cells.iter().any(|cell| cell.is_typed) && (record.is_typed("iban") || text("iban").is_empty());
@@ -96,7 +118,11 @@ impl Document {
             origin,
             host: own("sender_host"),
             received,
+            mail: own("mail_digest"),
             title: or("title", &record.id),
+            file_name: text("file_name"),
+            // She may have corrected its category since.
+            subtype: subtype.filter(|subtype| is_other == matches!(subtype, Subtype::Unread | Subtype::PriceNotice)),
             category: or("category", OTHER),
             company: text("company"),
             is_company_typed: record.is_typed("company"),
@@ -104,8 +130,11 @@ impl Document {
             date: record.parse("date"),
             due: record.parse("due"),
             is_due_typed: record.is_typed("due"),
-            amount: record.parse("amount"),
-            payable: record.parse("payable"),
+            amount: money(record.label("amount")),
+            payable: money(record.label("payable")),
+            former_amount: money(record.label("former_amount")),
+            discounts: discounts.into_iter().filter_map(discount).collect(),
+            refers_to: text("refers_to"),
             currency: text("currency"),
             reference: text("reference"),
             account: accounts.filter(|account| !account.is_empty()).join(ACCOUNT_SEPARATOR),
@@ -118,13 +147,50 @@ impl Document {
         }
     }
 
+    /// An invoice that a shop gave. The shop names itself nowhere in it, so it can't pass for another.
+    pub fn of_invoice(record: &Record, shop: String, name: &str, received: Option<jiff::Timestamp>) -> Self {
+        let plain = Self::of(record, false);
+        // Her corrections have the names of a document's fields.
+        let or = |own: &str, given: &str| {
+            record.label(if record.is_typed(own) || record.label(given).is_empty() { own } else { given })
+        };
+        let (amount, reference) = (money(or("amount", "total")), or("reference", "number").to_owned());
+        let is_credit = amount.is_some_and(|amount| amount < Decimal::ZERO);
+        let category = if is_credit { CREDIT_NOTE } else { BILL }.to_owned();
+        Self {
+            origin: Origin::Shop(shop),
+            received,
+            title: format!("{name} {reference}"),
+            category: if record.is_typed("category") { plain.category.clone() } else { category },
+            subtype: (!is_credit && !plain.refers_to.is_empty()).then_some(Subtype::Correction),
+            company: if plain.is_company_typed { plain.company.clone() } else { name.to_owned() },
+            author: String::new(),
+            amount,
+            vat: money(record.label("vat")),
+            reference,
+            guessed: Vec::new(),
+            original: if plain.file_name.is_empty() { String::new() } else { record.id.clone() },
+            ..plain
+        }
+    }
+
+    pub fn is_guessed(&self, field: &str) -> bool {
+        self.guessed.iter().any(|guessed| guessed == field)
+    }
+
+    /// What it says is left: to pay, or if negative to get back.
+    pub fn balance(&self) -> Option<Decimal> {
+        self.payable.or(self.amount)
+    }
+
     /// The sender that the provider confirmed.
     pub fn sender(&self) -> Option<&str> {
         if let Origin::Mail(sender) = &self.origin { Some(sender) } else { None }
     }
 
     pub fn record(&self) -> String {
-        format!("{}/{}", if self.is_waiting { WAITING_DOCUMENT_KIND } else { DOCUMENT_KIND }, self.id)
+        let kind = if self.is_waiting { WAITING_DOCUMENT_KIND } else { DOCUMENT_KIND };
+        format!("{}/{}", if matches!(self.origin, Origin::Shop(_)) { INVOICE_KIND } else { kind }, self.id)
     }
 
     pub fn accounts(&self) -> impl Iterator<Item = &str> {
@@ -147,7 +213,7 @@ impl Document {
 
     /// What a bill asks the person to pay, if anything.
     pub fn owed(&self) -> Option<Decimal> {
-        self.payable.or(self.amount).filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
+        self.balance().filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
     }
 
     pub fn received_on(&self) -> Option<Date> {
@@ -164,10 +230,16 @@ impl Document {
         match &self.origin {
             Origin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
             Origin::Mail(sender) if !self.account.is_empty() => format!("mail {sender} {}", self.account),
+            Origin::Shop(shop) => format!("shop {shop}"),
             Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
             _ => format!("document {}", self.id),
         }
     }
+}
+
+/// An amount that no sum can overflow with.
+fn money(text: &str) -> Option<Decimal> {
+    text.parse::<Decimal>().ok().filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
 }
 
 /// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.

@@ -6,49 +6,41 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use allod_api::{BillWarning, is_shared_sender};
+use allod_api::{BillWarning, Subtype, is_shared_sender};
 use allod_core::finance::row::compact;
-use jiff::civil::Date;
+use rust_decimal::Decimal;
 
 use super::{
+    debts::Debt,
     document::{Confirmations, Document, OTHER, Origin},
+    payment_history::PaymentHistory,
     payment_matching,
-    payment_matching::{Debit, Evidence, Settlement, Standing},
+    payment_matching::{Account, Debit, Evidence, Settlement, Standing},
 };
 
-/// What the person's own statements show.
-#[derive(Default)]
-pub struct PaymentHistory {
-    /// The id of each company that was paid, with the accounts that the money went to.
-    pub companies: HashMap<String, BTreeSet<String>>,
-    /// Each account that was paid, with the first day.
-    pub accounts: HashMap<String, Date>,
-    /// The senders that are the listed domain of a brand that was paid.
-    pub brands: HashSet<String>,
-    /// The payments that may have settled a bill.
-    pub debits: Vec<Debit>,
-}
-
 pub struct Verdict<'p> {
-    pub settlement: Option<Settlement<'p>>,
+    pub account: Account<'p>,
     pub warnings: Vec<BillWarning>,
     pub is_trusted: bool,
 }
 
-/// Returns the verdict on each document, in their order.
-pub fn judge<'p>(documents: &[Document], paid: &'p PaymentHistory, confirmations: &Confirmations) -> Vec<Verdict<'p>> {
-    let mut history = History::of(documents, paid, confirmations);
-    let standings: Vec<Standing> = documents.iter().map(|bill| history.standing(bill)).collect();
-    let settlements = payment_matching::match_payments(documents, &standings, &paid.debits, confirmations);
-    for (bill, settlement) in documents.iter().zip(&settlements) {
-        settlement.iter().for_each(|settlement| history.learn(bill, settlement, documents));
+/// Returns the verdict on each debt, in their order.
+pub fn judge<'p>(debts: &[Debt], paid: &'p PaymentHistory, confirmations: &Confirmations) -> Vec<Verdict<'p>> {
+    let mut history = History::of(debts, paid, confirmations);
+    let standings: Vec<Standing> = debts.iter().map(|debt| history.standing(&debt.bill)).collect();
+    let accounts = payment_matching::match_payments(debts, &standings, paid, confirmations);
+    // That the person joined two papers says nothing about who wrote them.
+    for (debt, account) in debts.iter().zip(&accounts).filter(|(debt, _)| !debt.is_joined) {
+        account.payments.iter().filter(|(by, _)| by.is_whole).for_each(|(by, _)| history.learn(&debt.bill, by, debts));
     }
     history.trusted = history.trusted_firsts();
-    let verdict = |(bill, settlement): (&Document, Option<Settlement<'p>>)| {
-        let warnings = history.warnings(bill, settlement.is_some_and(|settlement| !settlement.is_guess));
-        Verdict { settlement, warnings, is_trusted: history.is_trusted(bill) }
+    let verdict = |(debt, account): (&Debt, Account<'p>)| {
+        let is_settled = !account.payments.is_empty() && account.left(debt).is_none_or(|left| left <= Decimal::ZERO);
+        let has_payment = account.guess.is_some() || !account.payments.is_empty();
+        let warnings = history.warnings(&debt.bill, is_settled, has_payment);
+        Verdict { account, warnings, is_trusted: history.is_trusted(&debt.bill) }
     };
-    documents.iter().zip(settlements).map(verdict).collect()
+    debts.iter().zip(accounts).map(verdict).collect()
 }
 
 struct History<'h> {
@@ -67,14 +59,15 @@ struct History<'h> {
 }
 
 impl<'h> History<'h> {
-    fn of(documents: &'h [Document], paid: &'h PaymentHistory, confirmations: &'h Confirmations) -> Self {
+    fn of(debts: &'h [Debt], paid: &'h PaymentHistory, confirmations: &'h Confirmations) -> Self {
         let (first, by_company, trusted, filed, answered) = Default::default();
         let mut history = Self { paid, confirmations, first, by_company, trusted, filed, answered };
-        let mut bills: Vec<&Document> = documents.iter().filter(|one| one.category != OTHER).collect();
+        let mut bills: Vec<&Document> =
+            debts.iter().flat_map(|debt| &debt.papers).filter(|one| one.category != OTHER).collect();
         bills.sort_by_key(|bill| bill.received);
         for bill in bills {
             match bill.origin {
-                Origin::Mail(_) if !history.first.contains_key(&bill.issuer()) => {
+                Origin::Mail(_) | Origin::Shop(_) if !history.first.contains_key(&bill.issuer()) => {
                     history.first.insert(bill.issuer(), bill);
                     history.by_company.entry(&bill.company_id).or_default().push(bill);
                 }
@@ -92,6 +85,9 @@ impl<'h> History<'h> {
         self.confirmations.knows(&bill.issuer())
             || match &bill.origin {
                 Origin::Typed => true,
+                // She connected with it, but it chose its own name.
+                Origin::Shop(_) if !self.is_named_like_another(bill) => true,
+                Origin::Shop(_) => is_answered(None) || is_answered(Some(&bill.account)),
                 Origin::File => self.paid.companies.contains_key(&bill.company_id) || is_answered(None),
                 Origin::Unconfirmed => false,
                 Origin::Mail(sender) => {
@@ -101,29 +97,38 @@ impl<'h> History<'h> {
             }
     }
 
+    /// Whether an earlier bill under the same name came from somebody else.
+    fn is_named_like_another(&self, bill: &Document) -> bool {
+        let first = self.by_company.get(bill.company_id.as_str()).and_then(|firsts| firsts.first());
+        first.is_some_and(|first| first.origin != bill.origin)
+    }
+
     fn trusted_firsts(&self) -> HashMap<&'h str, Vec<&'h Document>> {
         let trusted = |firsts: &[&'h Document]| firsts.iter().copied().filter(|first| self.is_trusted(first)).collect();
         self.by_company.iter().map(|(company, firsts)| (*company, trusted(firsts))).collect()
     }
 
     fn standing(&self, bill: &Document) -> Standing {
-        match self.by_company.get(bill.company_id.as_str()).and_then(|firsts| firsts.first()) {
+        match bill.origin {
+            Origin::Shop(_) if !self.confirmations.knows(&bill.issuer()) && !self.is_named_like_another(bill) => {
+                Standing::Unknown
+            }
             _ if self.is_trusted(bill) => Standing::Trusted,
-            Some(first) if bill.origin != first.origin && bill.origin != Origin::File => Standing::Rival,
+            _ if self.is_named_like_another(bill) && bill.origin != Origin::File => Standing::Rival,
             _ => Standing::Unknown,
         }
     }
 
     /// Notes a payment that the person can only have made because of this bill. Anybody can copy a bill that was paid
     /// already, or foresee the price of a direct debit and the date in its label, so neither counts.
-    fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>, documents: &[Document]) {
-        if settlement.is_guess || !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
+    fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>, debts: &[Debt]) {
+        if !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
             return;
         }
         let met = self.first.get(&bill.issuer()).and_then(|first| first.received_on());
         let is_new_account = met.is_some() && self.paid.accounts.get(&bill.account).copied() >= met;
         match settlement.evidence {
-            Evidence::Reference if is_for_it_alone(settlement.debit, bill, documents) => {
+            Evidence::Reference if is_for_it_alone(settlement.debit, bill, debts) => {
                 self.answered.insert((bill.issuer(), None))
             }
             Evidence::Account if is_new_account => self.answered.insert((bill.issuer(), Some(&bill.account))),
@@ -131,8 +136,9 @@ impl<'h> History<'h> {
         };
     }
 
-    fn warnings(&self, bill: &Document, is_settled: bool) -> Vec<BillWarning> {
-        if bill.origin == Origin::Typed || bill.category == OTHER && bill.amount.is_none() {
+    fn warnings(&self, bill: &Document, is_settled: bool, has_payment: bool) -> Vec<BillWarning> {
+        let asks_for_nothing = bill.amount.is_none() || bill.subtype == Some(Subtype::PriceNotice);
+        if bill.origin == Origin::Typed || bill.category == OTHER && asks_for_nothing {
             return Vec::new();
         }
         let stranger = match bill.origin {
@@ -140,6 +146,8 @@ impl<'h> History<'h> {
             Origin::Unconfirmed => Some(BillWarning::UnconfirmedSender),
             _ if self.paid.companies.contains_key(&bill.company_id) => Some(BillWarning::UnknownSender),
             Origin::Mail(_) if self.has_namesake(bill) => Some(BillWarning::LookAlike),
+            Origin::Shop(_) => Some(BillWarning::LookAlike),
+            _ if has_payment => Some(BillWarning::NewSender),
             _ => Some(BillWarning::NeverPaid),
         };
         let is_unknown = |account: &str| !self.is_known(bill, account);
@@ -147,8 +155,15 @@ impl<'h> History<'h> {
             () if bill.accounts().any(|one| is_unknown(one) && self.differs(bill, one)) => {
                 Some(BillWarning::AccountChanged)
             }
-            () if stranger.is_some() || is_settled || bill.owed().is_none() => None,
-            () if self.hides_account(bill) => Some(BillWarning::AccountChanged),
+            () if stranger.is_some_and(|warning| warning != BillWarning::NewSender)
+                || is_settled
+                || bill.owed().is_none() =>
+            {
+                None
+            }
+            () if bill.subtype != Some(Subtype::Announcement) && self.hides_account(bill) => {
+                Some(BillWarning::AccountChanged)
+            }
             () if bill.accounts().any(is_unknown) => Some(BillWarning::UnknownAccount),
             () => None,
         };
@@ -209,8 +224,8 @@ impl<'h> History<'h> {
 }
 
 /// Whether a payment that quotes a bill's number was made for this bill, and not for one of which it is a copy.
-fn is_for_it_alone(debit: &Debit, bill: &Document, documents: &[Document]) -> bool {
-    let mut rivals = documents.iter().filter(|other| {
+fn is_for_it_alone(debit: &Debit, bill: &Document, debts: &[Debt]) -> bool {
+    let mut rivals = debts.iter().map(|debt| &debt.bill).filter(|other| {
         other.owed() == bill.owed()
             && !other.reference.is_empty()
             && debit.label.contains(&compact(&other.reference))

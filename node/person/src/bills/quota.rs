@@ -45,7 +45,7 @@ impl Quota {
             match &document.origin {
                 Origin::Mail(sender) => quota.add(Some(sender), document.bytes),
                 Origin::Unconfirmed => quota.add(None, document.bytes),
-                Origin::Typed | Origin::File => {}
+                Origin::Typed | Origin::File | Origin::Shop(_) => {}
             }
         }
         quota

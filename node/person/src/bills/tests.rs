@@ -1,13 +1,17 @@
 //! The rules for payments and warnings, against the moves of a fraudster.
 
+mod debts;
+
 use std::collections::BTreeSet;
 
 use allod_api::BillWarning::{self, *};
 use jiff::civil::{Date, date};
 
 use super::{
+    debts::{Joins, group},
     document::{BILL, BY_HAND, Confirmations, Document, Origin},
-    fraud_warnings::{PaymentHistory, judge},
+    fraud_warnings::judge,
+    payment_history::PaymentHistory,
     payment_matching::Debit,
     quota::Quota,
 };
@@ -51,13 +55,17 @@ fn confirming(bill: &Document) -> Confirmations {
 }
 
 fn warnings(bills: &[Document], paid: &PaymentHistory, confirmations: &Confirmations) -> Vec<Vec<BillWarning>> {
-    judge(bills, paid, confirmations).into_iter().map(|verdict| verdict.warnings).collect()
+    judge(&group(bills.to_vec(), &Joins::default()), paid, confirmations)
+        .into_iter()
+        .map(|verdict| verdict.warnings)
+        .collect()
 }
 
 /// The day of each bill's payment, with `?` if it is a guess.
 fn settled(bills: &[Document], debits: Vec<Debit>, confirmations: &Confirmations) -> Vec<String> {
     let paid = paying(debits);
-    let all = judge(bills, &paid, confirmations).into_iter().map(|verdict| verdict.settlement);
+    let all = judge(&group(bills.to_vec(), &Joins::default()), &paid, confirmations).into_iter();
+    let all = all.map(|verdict| verdict.account.guess.or(verdict.account.payments.first().map(|(by, _)| *by)));
     let shown =
         all.map(|by| by.map(|by| by.debit.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]));
     shown.map(Option::unwrap_or_default).collect()
@@ -74,7 +82,7 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
     // Nothing shows which of the two the person answered, so neither gains by it.
     assert_eq!(warnings(&bills, &paid, &Confirmations::default())[..2], [[UnknownSender], [UnknownSender]]);
     assert_eq!(warnings(&bills[..1], &paid, &Confirmations::default()), [[]]);
-    assert_eq!(settled(&bills, paid.debits, &Confirmations::default()), ["5", "", "", "35?"]);
+    assert_eq!(settled(&bills, paid.debits, &Confirmations::default()), ["5", "5?", "", "35?"]);
 
     // He is no better off where the real company never writes.
     let mut paid = paying(vec![debit(35, COMPANY, &format!("KUNDE123456 {OURS}")), debit(65, COMPANY, "KUNDE123456")]);
@@ -137,7 +145,7 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
     assert_eq!(settled(&bills, vec![debit(28, COMPANY, ""), debit(62, "", "")], &confirmations), ["28", "", "62?"]);
     assert_eq!(settled(&bills[1..], vec![debit(28, COMPANY, "")], &confirmations), ["28?", ""]);
     let in_dollars = Debit { currency: "USD".to_owned(), ..debit(33, COMPANY, "") };
-    assert_eq!(settled(&bills, vec![in_dollars, debit(200, COMPANY, "")], &confirmations), ["", "", ""]);
+    assert_eq!(settled(&bills, vec![in_dollars, debit(200, COMPANY, "")], &confirmations), ["", "33?", ""]);
 
     bills[1].paid_by = BY_HAND.to_owned();
     assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "33", ""]);

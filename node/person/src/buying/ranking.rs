@@ -124,8 +124,13 @@ impl Ranker {
         };
         let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
         let spread = if self.typed.is_some() { "typed_usage" } else { "coarse_readings" };
-        let reasons =
-            cost.iter().flat_map(|cost| [cost.scaled_from_days.map(|_| "few_days"), cost.is_spread.then_some(spread)]);
+        let reasons = cost.iter().flat_map(|cost| {
+            [
+                cost.scaled_from_days.map(|_| "few_days"),
+                cost.is_spread.then_some(spread),
+                cost.has_cut_readings.then_some("cut_readings"),
+            ]
+        });
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
         let is_typed = via == OfferSource::Typed;
         let current = is_current(view);

@@ -19,7 +19,7 @@ use allod_api::{CollectWhy, ImportSenders, ImportedJson};
 use allod_app::{
     imports::{
         health,
-        routes::{Writing, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
+        routes::{Writing, contradiction, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
     },
     server::{Api, Reply, rows::fingerprint},
 };
@@ -312,6 +312,9 @@ impl<'v> FolderScan<'v> {
         let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
         if is_full || !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
             return Ok(Some(CollectWhy::Output));
+        }
+        if contradiction(self.api, format, &records).await?.is_some() {
+            return Ok(Some(CollectWhy::Question));
         }
         let dry_run = would_leave(self.api, &kinds).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {

@@ -6,29 +6,36 @@
 //! No mail can keep the others waiting. A batch that fails is halved until the mail that is to blame stands alone. If
 //! the server's answer about it can't be read, it is skipped. If no answer came, the next readings try it again.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
-use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState, STORED_FILE_MAX_BYTES};
+use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState};
 use allod_app::{
     imports::mailed,
     server::{Api, Reply, rows::fingerprint},
 };
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
-    import::mail::{Head, Heads, Provider, Sender},
+    import::{
+        mail::{Head, Heads, Provider, Sender},
+        paper::mail::MAIL_MAX_BYTES,
+    },
     text::plain,
     time_text::known_time,
 };
-use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Part, Role};
-use allod_protocol::model::{refusal::Code, time::Timestamp};
+use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Role};
+use allod_protocol::model::time::Timestamp;
 use itertools::Itertools;
 
 use super::{
     ledger,
     ledger::{Batch, Cursor, Ledger},
+    papers,
 };
 use crate::{
-    bills::{attachments, attachments::ImportOutcome},
+    bills::attachments::Envelope,
     companies::mail_senders::companies_senders,
     letters::{
         replies,
@@ -38,8 +45,13 @@ use crate::{
     mailboxes::{Mailbox, Service},
 };
 
-/// The most files of one mail that are read. A hostile one takes ten seconds.
-const FILES_MAX: usize = 10;
+/// A mail without files is read for its words only if it is younger than this. Each costs a download.
+const WORDS_WITHIN: Duration = Duration::from_secs(400 * 86_400);
+/// Of a folder's newest mails, this many are read for their words whatever their subject, if they are this small.
+const NEWEST_READ: usize = 200;
+const WORDS_MAX_BYTES: u32 = 256 << 10;
+/// How much of a mail's subject says which one was not read.
+const SUBJECT_SHOWN: usize = 60;
 /// How many readings try a mail for which the server gives no answer.
 const TRIES_MAX: u8 = 10;
 /// With this many such mails in a folder, the server is to blame, and the reading ends.
@@ -104,6 +116,8 @@ struct OpenFolder {
     id: u64,
     name: String,
     is_junk: bool,
+    /// The lowest UID among its newest mails.
+    newest_from: u32,
     cursor: Cursor,
     batch: Batch,
 }
@@ -192,15 +206,6 @@ fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
     folders
 }
 
-/// Whether a part may be a PDF or an invoice in XML. Many senders call every file `application/octet-stream`.
-fn may_be_document(part: &Part) -> bool {
-    let name = part.name.as_deref().unwrap_or_default().to_ascii_lowercase();
-    let tells_nothing = name.contains("=?") || !name.contains('.');
-    matches!(&*part.media_type, "application/pdf" | "application/x-pdf" | "application/xml" | "text/xml")
-        || [".pdf", ".xml"].iter().any(|end| name.ends_with(end))
-        || tells_nothing && part.media_type.ends_with("/octet-stream")
-}
-
 impl Reading<'_> {
     async fn folders(&mut self) -> Result<(), Stop> {
         let account = &self.mailbox.account;
@@ -214,7 +219,7 @@ impl Reading<'_> {
             let name = plain(&folder.shown()).chars().take(100).collect();
             let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
             let cursor = cursors.remove(&id).unwrap_or_default();
-            let mut place = OpenFolder { id, name, is_junk, cursor, batch: Batch::default() };
+            let mut place = OpenFolder { id, name, is_junk, newest_from: 0, cursor, batch: Batch::default() };
             let why = match self.folder(&folder.name, &mut place).await {
                 Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
                 Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
@@ -240,6 +245,7 @@ impl Reading<'_> {
         if newest.is_none() || newest != Some(place.cursor.last) && is_of_use {
             uids = self.line.imap().await?.uids_after(place.cursor.last).await.map_err(Stop::Server)?;
         }
+        place.newest_from = uids.get(uids.len().saturating_sub(NEWEST_READ)).copied().unwrap_or_default();
         let again = place.cursor.again.keys().copied().collect_vec();
         let mut rest = again.chunks(1).chain(uids.chunks(BATCH_MAX)).rev().collect_vec();
         let mut stored = before;
@@ -290,8 +296,7 @@ impl Reading<'_> {
         place: &mut OpenFolder,
     ) -> Result<usize, Stop> {
         let heads = self.parse(mails.iter_mut().map(|mail| std::mem::take(&mut mail.header)).collect()).await?;
-        let with_files = mails.iter().zip(&heads).filter(|(mail, _)| mail.parts.iter().any(may_be_document));
-        let digests = with_files.filter_map(|(_, head)| Some(head.as_ref()?.digest)).collect();
+        let digests = heads.iter().flatten().filter(|head| head.company.is_some()).map(|head| head.digest).collect();
         let known = ledger::known(self.api, digests).await?;
         let awaited = replies::awaited(self.api).await?;
         let mut mails: BTreeMap<_, _> = mails.into_iter().zip(heads).map(|one| (one.0.uid, one)).collect();
@@ -365,52 +370,25 @@ impl Reading<'_> {
         if let Some(company) = &head.company
             && filed == FilingOutcome::NoReply
             && !known.contains(&head.digest)
+            && let is_new = company.proven
+            && mail.uid >= place.newest_from
+            && mail.size <= WORDS_MAX_BYTES
+            && (mail.may_have_files || (head.is_about_money || is_new) && arrived.after(WORDS_WITHIN) > now)
         {
-            let mut parts = mail.parts.iter().filter(|part| may_be_document(part));
-            for part in parts.by_ref().take(FILES_MAX) {
-                // A company may quote a stranger's mail, so it vouches for no file in an attached one.
-                let sender = Sender { proven: company.proven && !part.is_enclosed, ..company.clone() };
-                match self.document(mail.uid, part, &sender, arrived).await? {
-                    Ok(kept) => place.batch.documents += u64::from(kept == ImportOutcome::New),
-                    Err(why) => place.skip(day, why),
+            let envelope = Envelope { sender: company, arrived, digest: head.digest, subject: &head.subject };
+            let (kept, left) = match mail.size as usize > MAIL_MAX_BYTES {
+                true => papers::too_large(self.api, &envelope, head.is_about_money).await?,
+                false => {
+                    let whole = self.line.imap().await?.mail(mail.uid, MAIL_MAX_BYTES).await;
+                    papers::import(self.api, self.line.fetched(whole)?.ok_or(Stop::Moved)?, &envelope).await?
                 }
-            }
-            if parts.next().is_some() {
-                place.skip(day, MailWhy::TooMany);
-            }
+            };
+            place.batch.documents += kept;
+            let subject: String = head.subject.chars().take(SUBJECT_SHOWN).collect();
+            left.into_iter().for_each(|why| place.skip(&format!("{day}, {}: {subject}", company.sender), why));
         }
         place.batch.mails.push((head.digest, head.company));
         Ok(())
-    }
-
-    async fn document(
-        &mut self,
-        uid: u32,
-        part: &Part,
-        sender: &Sender,
-        arrived: Timestamp,
-    ) -> Result<Result<ImportOutcome, MailWhy>, Stop> {
-        let bytes = self.line.imap().await?.part(uid, part, STORED_FILE_MAX_BYTES).await;
-        let Some(bytes) = self.line.fetched(bytes)? else {
-            let still_there = self.line.imap().await?.heads(&[uid]).await;
-            if self.line.fetched(still_there)?.is_empty() {
-                return Err(Stop::Moved);
-            }
-            let is_too_large = part.size as usize > STORED_FILE_MAX_BYTES;
-            return Ok(Err(if is_too_large { MailWhy::TooLarge } else { MailWhy::Unreadable }));
-        };
-        let mut name = part.name.clone().unwrap_or_default();
-        if name.contains("=?") {
-            // A name is encoded like a subject (RFC 2047), so the child decodes it as one.
-            let header = format!("Subject: {}\n\n", plain(&name)).into_bytes();
-            name = self.parse(vec![header]).await?.pop().flatten().map(|head| head.subject).unwrap_or_default();
-        }
-        match attachments::import(self.api, name, bytes, sender, arrived).await {
-            // One file that the engine refuses must not keep the others waiting.
-            Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
-            Ok(ImportOutcome::NoRoom) => Ok(Err(MailWhy::NoRoom)),
-            kept => Ok(Ok(kept?)),
-        }
     }
 
     /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.

@@ -98,7 +98,18 @@ pub struct ImportedView {
     pub held_back_more: u64,
     /// Rows that were held back because their record is about somebody else. They count as unchanged.
     pub about_others: Vec<AboutOtherView>,
+    /// In a dry run, how each field compares with the values that the matched records have.
+    pub compared: std::collections::BTreeMap<crate::model::path::FieldName, Compared>,
     pub so_far: ImportSoFar,
+}
+
+/// How many known values of one field a file has, and how many of them it would replace.
+#[derive(Clone, Debug, Default)]
+pub struct Compared {
+    pub known: u64,
+    pub replaced: u64,
+    /// The first value that would be replaced, and the file's.
+    pub example: Option<(Value, Value)>,
 }
 
 /// A record that an import made or changed.

@@ -36,6 +36,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.awaits(".needs", "€64.20 (guessed)");
     browser.look("bills-today");
     step(".needs .button[href^='/documents/']", "Allod has no record of a payment");
+    browser.awaits("#paper b", "64.20");
     browser.look("bill-guessed");
     browser.fill("#amount", "much");
     step("#correct button", "Enter an amount like 34.95");
@@ -45,7 +46,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     assert!(browser.texts("#paid").concat().contains("Mark as paid"));
     step("#paid button[name=payment]", "is marked as paid");
     let warning = browser.texts("#warnings").concat();
-    assert!(warning.contains("new payee") && !warning.contains("Before you pay"), "{warning}");
+    assert!(warning.contains("sender not checked") && !warning.contains("Before you pay"), "{warning}");
     browser.click("#warnings summary");
     step("#warnings button", "You confirmed this bill");
     browser.look("bill-paid");

@@ -124,14 +124,14 @@ impl Story {
         let browser = &self.browser;
         let total = if browser.habits.french { "42,50" } else { "42.50" };
         for (total, english, french) in [
-            ("a lot", "as a number", "en chiffres"),
+            ("a lot", "as a number", "comme un nombre"),
             (total, "has received invoice 2027/014", "a reçu la facture 2027/014"),
             ("1", "already have", "déjà une facture"),
         ] {
             browser.go(&format!("{}/invoice", self.customer));
             browser.fill("#number", "2027/014");
-            browser.fill("#total", total);
-            browser.fill("#text", "Six bottles");
+            browser.fill("#total_with_vat", total);
+            browser.fill("#note", "Six bottles");
             browser.follow(SEND);
             self.awaits("#said", english, french);
         }
@@ -142,6 +142,10 @@ impl Story {
         browser.look("invoice-given");
         browser.follow("button[value=yes]");
         assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
+        browser.go(&format!("{}/documents", self.home));
+        browser.follow(".ledger a");
+        browser.awaits("#paper", "Six bottles");
+        browser.look("invoice-as-bill");
     }
 
     fn accept_terms_and_lend_unasked(&self) {

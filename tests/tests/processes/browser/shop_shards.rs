@@ -26,7 +26,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.follow("table a");
     browser.follow("a[href$='/invoice']");
     browser.fill("#number", "7");
-    browser.fill("#total", "42");
+    browser.fill("#total_with_vat", "42");
     browser.follow(BUTTON);
     browser.follow("#records a");
     browser.awaits("#link", "Ben");

@@ -54,7 +54,9 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     // A redirect is not followed, and counts as a failure.
     let first = bell(&receiver, &secret, "307 Elsewhere\r\nlocation: /elsewhere");
     assert_eq!(first.1, json!({ "type": "lent.changed", "timestamp": first.1["timestamp"], "data": {} }));
+    until("the reason is told", 30, || shop.node.types("systems").said().contains("it redirects (307)"));
     assert_eq!(bell(&receiver, &secret, "204 Fine"), first);
+    until("the failure is over", 30, || shop.node.items("systems")[0]["webhook_failed"].is_null());
 
     // The system has confirmed nothing, so each start rings it again. The address is checked at each attempt.
     let key = shop.key("scraper --scope metrics");

@@ -78,7 +78,7 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
         assert_eq!(cost.total.to_string(), naive(&tariff, &all[35 * 48..]), "{tariff:?}");
         assert_eq!(cost.once_cents + cost.fees_cents + cost.energy_cents, cost.total.cents);
         assert!((cost.months_cents.iter().sum::<i128>() + cost.once_cents - cost.total.cents).abs() <= 7);
-        assert!(!cost.is_estimated() && cost.months_cents.len() == 12);
+        assert!(cost.is_estimated() == cost.has_cut_readings && cost.months_cents.len() == 12);
     }
 }
 
@@ -167,4 +167,11 @@ fn a_criterion_says_why_it_fails() {
         let criterion = Criterion { answer: format!("answer/{answer}"), min, max, is };
         assert_eq!(judge(&criterion, "EUR", &answers), expected, "{answer}");
     }
+}
+
+#[test]
+fn a_rate_that_begins_within_a_reading_makes_the_price_an_estimate() {
+    let year = Year::of(&readings(365 * 48, 1_800, |_| 500), &paris());
+    let from = |time: &str| cost(&night(&json!({"from": time, "to": "06:00", "kwh": "0.12"})), &year, &[]).unwrap();
+    assert!(!from("22:30").is_estimated() && from("22:38").is_estimated());
 }

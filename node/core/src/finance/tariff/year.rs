@@ -48,6 +48,8 @@ pub struct Year {
     timed: Vec<(Timestamp, usize, i128)>,
     /// The daily readings, by month and weekday.
     daily: Vec<[i128; 7]>,
+    /// How many minutes each of `timed` lasts.
+    lengths: Vec<u16>,
     has_daily_readings: bool,
     /// The user's zone.
     zone: TimeZone,
@@ -67,6 +69,7 @@ impl Year {
             months: Vec::new(),
             timed: Vec::new(),
             daily: Vec::new(),
+            lengths: Vec::new(),
             has_daily_readings: false,
             zone: zone.clone(),
             end: end.unwrap_or_else(Timestamp::now),
@@ -102,6 +105,7 @@ impl Year {
             self.has_daily_readings = true;
         } else {
             self.timed.push((start, month, energy));
+            self.lengths.push(u16::try_from((reading.end_s - reading.start_s) / 60).unwrap_or_default());
         }
         Some(())
     }
@@ -203,15 +207,21 @@ impl Weekday {
 }
 
 /// A year's energy by month, weekday and minute.
-pub(super) struct Buckets(Vec<[Weekday; 7]>);
+pub(super) struct Buckets {
+    months: Vec<[Weekday; 7]>,
+    /// For each minute of a day, whether a reading goes on across its start.
+    is_inside: Vec<bool>,
+}
 
 impl Buckets {
     fn of(year: &Year, zone: &TimeZone) -> Self {
         let week = |days: &[i128; 7]| days.map(|daily| Weekday { daily, running: Vec::new() });
         let mut months: Vec<[Weekday; 7]> = year.daily.iter().map(week).collect();
-        for (start, month, energy) in &year.timed {
+        let mut is_inside = vec![false; DAY_MINUTES.into()];
+        for ((start, month, energy), length) in year.timed.iter().zip(&year.lengths) {
             let local = zone.to_datetime(*start);
             let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
+            (minute + 1..minute + length).for_each(|later| is_inside[usize::from(later % DAY_MINUTES)] = true);
             let starts = &mut months[*month][weekday(local.date())].running;
             match starts.binary_search_by_key(&minute, |(minute, _)| *minute) {
                 Ok(at) => starts[at].1 += energy,
@@ -225,7 +235,15 @@ impl Buckets {
                 *energy = sum;
             }
         }
-        Self(months)
+        Self { months, is_inside }
+    }
+
+    /// Whether the price changes in the middle of a reading, which then costs the price at its start.
+    pub(super) fn has_cut_readings(&self, bands: &[Band]) -> bool {
+        let is_cut = |pair: &[Band]| {
+            pair[0].millionths != pair[1].millionths && self.is_inside[usize::from(pair[1].minutes.start)]
+        };
+        bands.windows(2).any(is_cut)
     }
 
     /// What the energy of each month costs, or `None` on overflow.
@@ -237,7 +255,7 @@ impl Buckets {
                 sum.checked_add(energy.checked_mul(band.millionths)?)
             })
         };
-        self.0.iter().map(month).collect()
+        self.months.iter().map(month).collect()
     }
 }
 

@@ -8,12 +8,13 @@ use csv::StringRecord;
 use super::{
     super::{
         Hints, ImportError,
-        cell_parsing::{Days, Numbers, is_day, without_hour},
+        cell_parsing::{Days, Numbers, counted_day, is_day, without_hour},
         limits::HEADER_SEARCH_LINES,
         words::{WORDS, measured, titled_measure},
     },
     map::{TableMap, plain_title},
     memory::shape,
+    meter,
     rows::{Rows, SEPARATORS, filled},
 };
 
@@ -93,6 +94,9 @@ pub(super) fn is_money(schema: &Schema) -> bool {
 /// and an address.
 pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     let candidates: Vec<_> = separators.iter().flat_map(|separator| candidates(text, *separator)).collect();
+    if separators.iter().any(|separator| is_meter(text, *separator)) {
+        return Kind::parse("consumption").ok();
+    }
     let score = |word: &str| {
         let kind = Kind::parse(word).ok()?;
         let (known, schema) = (Known::of(Some(&kind)), Schema::of(&kind)?);
@@ -102,12 +106,9 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
             fields.any(|field| titles.iter().any(|title| field.name.as_str() == title || field.also.contains(title)))
         };
         let (is_dated, names) = known.score(titles);
-        let has_unit = titles
-            .iter()
-            .any(|title| title == "kwh" || matches!(measured(title).1, Some("kWh" | "Wh" | "MWh" | "m³" | "m3")));
         let fits = match word {
-            "transaction" => is_dated && !has_unit,
-            "consumption" => is_dated && (has_unit || has(&["meter", "reading", "commodity"])),
+            "transaction" => is_dated,
+            "consumption" => is_dated && has(&["meter", "reading", "commodity"]),
             _ => has(&["name", "given_name", "family_name"]) && has(&["email", "phone", "street"]),
         };
         fits.then_some(((is_dated, names), kind))
@@ -117,6 +118,16 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
         .filter_map(score)
         .max_by_key(|(score, _)| *score)
         .map(|(_, kind)| kind)
+}
+
+/// Whether a table has dated rows, and a meter's titles or a unit of energy as a cell of its own.
+fn is_meter(text: &str, separator: char) -> bool {
+    let rows = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells).filter(|row| filled(row) > 1);
+    let is_dated = |cell: &str| is_day(without_hour(cell).0) || counted_day(cell).is_some() && cell.len() > 9;
+    let (dated, others): (Vec<_>, Vec<_>) = rows.partition(|row| row.iter().any(is_dated));
+    let units = dated.iter().filter(|row| row.iter().any(meter::is_energy_unit)).count();
+    let mut titles = others.iter().filter(|row| !row.iter().any(is_value));
+    !dated.is_empty() && (titles.any(meter::are_meters_titles) || units * 3 > dated.len())
 }
 
 pub(super) fn find(
@@ -160,7 +171,8 @@ pub(super) fn find(
     }
     let named = by_names(&candidates, &known);
     let may_be_money = kind.is_none_or(|kind| Schema::of(kind).is_some_and(is_money));
-    if may_be_money && named.is_none_or(|found| !known.score(&found.bare).0) {
+    let is_meter = kind.is_some_and(|kind| kind.as_str() == "consumption");
+    if (may_be_money || is_meter) && named.is_none_or(|found| !known.score(&found.bare).0) {
         let rows = separators.iter().filter_map(|separator| Some((above_payments(text, *separator)?, *separator)));
         if let Some(((_, at), separator)) = rows.rev().max_by_key(|((count, _), _)| *count) {
             return Ok(Head { separator, at, map: map() });

@@ -34,7 +34,7 @@ pub struct TableMap {
     pub signs: Option<Sign>,
     /// The meaning of a minus in the column of money in.
     pub credits: Option<Credits>,
-    /// The values of the column `direction` that mean money out.
+    /// The values of the column `direction` that mean money out, or energy that was used.
     pub out: Option<Vec<String>>,
     /// The values that mean money in. Without this list, all that are not in `out` do. With it, a value in neither list
     /// is asked about.
@@ -43,6 +43,12 @@ pub struct TableMap {
     pub fee: Option<Fee>,
     /// The currency of rows that name none, or only a sign that several currencies share.
     pub currency: Option<String>,
+    /// What a meter's readings are of, where the table does not say.
+    pub supply: Option<Supply>,
+    /// Whether a meter's numbers are those of a counter.
+    pub values: Option<Values>,
+    /// Their unit, where the table names none.
+    pub measure: Option<Measure>,
     /// The column of each field. `debit` and `credit` are money out and in, `direction` says which of the two a row is,
     /// and `id` identifies a row.
     #[serde(default)]
@@ -99,6 +105,36 @@ pub enum Credits {
 pub enum Fee {
     Included,
     Extra,
+}
+
+/// What a meter measures. `exported` is electricity that was fed in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Supply {
+    Electricity,
+    Exported,
+    Gas,
+    Water,
+}
+
+/// Whether each number is what was used in its interval, or the meter's total so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Values {
+    Intervals,
+    Counter,
+}
+
+/// A unit of energy, of volume, or of mean power.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Measure {
+    Kwh,
+    Wh,
+    M3,
+    L,
+    Kw,
+    W,
 }
 
 /// A column, given by its title or by its position counted from 1. Position 0 says that the table has no such column.
@@ -162,11 +198,14 @@ pub enum Topic {
     Unit,
     Fee,
     Currency,
+    Supply,
+    Values,
+    Measure,
 }
 
 impl Topic {
     /// All topics, in the order in which they are asked.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 17] = [
         Self::Kind,
         Self::Date,
         Self::Days,
@@ -181,6 +220,9 @@ impl Topic {
         Self::Unit,
         Self::Fee,
         Self::Currency,
+        Self::Supply,
+        Self::Values,
+        Self::Measure,
     ];
 
     /// Its key in a map.
@@ -200,6 +242,9 @@ impl Topic {
             Self::Decimal => &[".", ","],
             Self::Unit => &["whole", "cents"],
             Self::Fee => &["included", "extra"],
+            Self::Supply => &["electricity", "exported", "gas", "water"],
+            Self::Values => &["intervals", "counter"],
+            Self::Measure => &["kwh", "wh", "m3", "l", "kw", "w"],
             _ => &[],
         }
     }

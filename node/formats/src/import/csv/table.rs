@@ -16,6 +16,7 @@ use super::{
     header::is_money,
     identity::letters,
     map::{TableMap, Topic, plain_title},
+    meter::{Meter, Reading, ReadingSum},
     money::{Money, Paid},
     rows::Row,
 };
@@ -39,6 +40,8 @@ const AS_WRITTEN: &str = "_text";
 pub(super) struct Above {
     account: Option<String>,
     currency: Option<String>,
+    /// Their beginning, which may say what a meter measures.
+    pub(super) words: String,
 }
 
 pub(super) struct Table<'k> {
@@ -55,6 +58,9 @@ pub(super) struct Table<'k> {
     /// The topics that are only guessed.
     pub(super) unsure: BTreeSet<Topic>,
     pub(super) money: Option<Money>,
+    pub(super) meter: Option<Meter>,
+    /// The totals of a meter's readings, once they are read.
+    pub(super) sums: Vec<ReadingSum>,
     /// The column that dates each row.
     pub(super) when: Option<usize>,
     /// The columns that say whether a payment took place.
@@ -63,7 +69,7 @@ pub(super) struct Table<'k> {
     about: Option<usize>,
     /// The columns that identify a row.
     pub(super) told_by: Vec<usize>,
-    above: Above,
+    pub(super) above: Above,
 }
 
 impl Above {
@@ -71,6 +77,7 @@ impl Above {
     pub(super) fn read(&mut self, cells: &StringRecord) {
         let parts: Vec<&str> =
             cells.iter().flat_map(|cell| cell.split(':')).map(str::trim).filter(|part| !part.is_empty()).collect();
+        self.words = crate::import::budget::label(&format!("{} {}", self.words, parts.join(" ")));
         for pair in parts.windows(2) {
             let label = plain_title(pair[0]);
             if WORDS.columns.account.contains(&label) && pair[1].bytes().any(|byte| byte.is_ascii_digit()) {
@@ -111,6 +118,8 @@ impl<'k> Table<'k> {
             is_remembered: false,
             unsure: BTreeSet::new(),
             money: None,
+            meter: None,
+            sums: Vec::new(),
             when: None,
             states: Vec::new(),
             identifier,
@@ -155,6 +164,9 @@ impl<'k> Table<'k> {
             } else if schema.key.is_empty() && !self.columns.have_days() {
                 self.columns.infer(schema, "date", Seen::are_days);
             }
+            if schema.kind.as_str() == "consumption" {
+                self.find_meter(schema);
+            }
         }
         self.columns.name_rest(self.schema, &self.map);
         if let Some(money) = &self.money {
@@ -179,13 +191,15 @@ impl<'k> Table<'k> {
     pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
         let name = |(index, column): (usize, &Column)| {
             let name = column.name.clone().expect("all columns are named");
-            (column.title.clone(), if self.takes(index) { field_name("amount") } else { name })
+            let is_amount = self.meter.as_ref().map_or(self.takes(index), |meter| meter.holds_amounts(index));
+            (column.title.clone(), if is_amount { field_name("amount") } else { name })
         };
         self.columns.0.iter().enumerate().map(name).collect()
     }
 
     pub(super) fn takes(&self, column: usize) -> bool {
         self.money.as_ref().is_some_and(|money| money.amounts.takes(column))
+            || self.meter.as_ref().is_some_and(|meter| meter.takes(column))
     }
 
     /// A row's date in this column, if it can be parsed.
@@ -195,8 +209,15 @@ impl<'k> Table<'k> {
         day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
     }
 
-    /// Adds a row to the drafts. `day` is its date.
-    pub(super) fn draft(&self, row: &Row, day: Option<&str>, drafts: &mut RowDrafts, collected: &mut Collected) {
+    /// Adds a row to the drafts, or one of its readings. `day` is its date.
+    pub(super) fn draft(
+        &self,
+        row: &Row,
+        day: Option<&str>,
+        reading: Option<&Reading>,
+        drafts: &mut RowDrafts,
+        collected: &mut Collected,
+    ) {
         let (place, columns) = (row.place(), &self.columns.0);
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
         if lacking.iter().any(|column| column.seen.filled > 0 && column.seen.blank == 0) {
@@ -236,6 +257,8 @@ impl<'k> Table<'k> {
                 fields.push((field_name("amount"), Value::text(cell.to_owned())));
             }
         }
+        reading.iter().for_each(|reading| reading.complete(&mut fields));
+        let [time, sort] = reading.map(|reading| self.marks(reading, &row.cells)).unwrap_or_default();
         self.complete(&mut fields, paid.as_ref(), day, &row.cells);
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
@@ -244,6 +267,9 @@ impl<'k> Table<'k> {
         let cell = |column: usize| row.cells.get(column).map(str::trim).filter(|cell| !cell.is_empty());
         let account = self.columns.of("account").and_then(cell).or(self.above.account.as_deref());
         let (account, told_by) = (account.map(letters).unwrap_or_default(), self.told_by(&row.cells));
+        let told_by =
+            if reading.is_some() { Some(told_by.unwrap_or_default() + &letters(&time) + &sort) } else { told_by };
+        let given = self.identifier.filter(|_| sort.is_empty());
         let draft = RowDraft {
             line: row.line,
             paid,
@@ -252,9 +278,9 @@ impl<'k> Table<'k> {
             day,
             account: &account,
             told_by: told_by.as_deref(),
-            given: self.identifier.and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
+            given: given.and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
             about: self.about.and_then(cell),
-            content: self.content(&row.cells),
+            content: self.content(&row.cells, &sort),
         };
         drafts.push(draft, &fields);
     }
@@ -318,11 +344,12 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// The digest of a row, regardless of the order of its columns.
-    fn content(&self, cells: &StringRecord) -> Digest {
+    /// The digest of a row, regardless of the order of its columns. `sort` tells the readings of one row apart.
+    fn content(&self, cells: &StringRecord, sort: &str) -> Digest {
         let titled = self.columns.0.iter().map(|column| column.plain.as_str()).zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
+        parts.extend((!sort.is_empty()).then_some(("", sort)));
         let mut content = Content::default();
         for (title, cell) in parts {
             content.part(title.as_bytes());

@@ -8,6 +8,7 @@ use super::{
     columns::Column,
     drafts::RowDrafts,
     map::{self, TableMap, Topic},
+    meter::ReadingSum,
     money::Amounts,
     table::{PAYMENT_TEXTS, Table},
 };
@@ -36,6 +37,9 @@ pub struct Understood {
     pub paid: u64,
     /// How many are money in, or zero.
     pub received: u64,
+    /// The totals of a meter's readings.
+    #[serde(default)]
+    pub readings: Vec<ReadingSum>,
 }
 
 /// A column and its first cells.
@@ -81,6 +85,19 @@ impl Understood {
         ImportError::Unsure(Box::new(table))
     }
 
+    /// Whether it has payments or readings to show.
+    #[must_use]
+    pub const fn has_preview(&self) -> bool {
+        !self.rows.is_empty() || !self.readings.is_empty()
+    }
+
+    /// The same table with the question what it measures, if electricity was only assumed.
+    #[must_use]
+    pub fn doubting_the_supply(&self) -> Option<Self> {
+        let map = TableMap::parse(&self.map).ok().filter(|_| self.readings.iter().any(|sum| sum.assumed))?;
+        Some(Self { unsure: vec![Topic::Supply], map: map.to_text(&[Topic::Supply]), ..self.clone() })
+    }
+
     /// How a map names the column at this index.
     #[must_use]
     pub fn name(&self, index: usize) -> map::Column {
@@ -124,6 +141,7 @@ impl Table<'_> {
             rows: (0..first.len()).chain(other_way).map(|index| payment(drafts, index)).collect(),
             paid,
             received: count as u64 - paid,
+            readings: self.sums.clone(),
         };
         understood.map = self.whole_map(&understood).to_text(&understood.unsure);
         understood
@@ -159,6 +177,13 @@ impl Table<'_> {
         }
         if !self.columns.have_titles() {
             map.header = Some(0);
+        }
+        if self.kind.as_str() == "consumption" {
+            for (topic, index) in [(Topic::Date, self.when), (Topic::Amount, self.columns.of("amount"))] {
+                if self.unsure.contains(&topic) {
+                    map.set_column(&topic.key(), Some(index.map_or(map::Column::NONE, |index| shown.name(index))));
+                }
+            }
         }
         if !self.is_money() {
             return map;

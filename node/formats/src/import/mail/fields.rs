@@ -1,12 +1,28 @@
 //! The header fields of one mail (RFC 5322). Only the few that matter are decoded.
 
 use allod_protocol::model::time::Timestamp;
-use mailparse::{MailHeader, SingleInfo};
+use mail_parser::{HeaderValue, parsers::MessageStream};
 
 use crate::time_text::known_time;
 
 /// The most bytes in an address.
 pub(super) const ADDRESS_MAX: usize = 120;
+
+/// An address, and the name that is shown for it.
+pub(super) struct Mailbox {
+    /// In lower case.
+    pub(super) address: String,
+    pub(super) name: String,
+}
+
+impl Mailbox {
+    /// Returns `None` for an unusual address.
+    pub(super) fn new(address: &str, name: &str) -> Option<Self> {
+        let is_plain = address.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
+        (is_plain && address.len() <= ADDRESS_MAX)
+            .then(|| Self { address: address.to_ascii_lowercase(), name: name.to_owned() })
+    }
+}
 
 pub(super) struct Fields<'m> {
     /// Each field's name and all its bytes, from the top.
@@ -44,45 +60,49 @@ impl<'m> Fields<'m> {
         values.next().filter(|_| values.next().is_none()).map(|(_, value)| value)
     }
 
-    /// The topmost header of this name.
-    pub(super) fn get(&self, name: &str) -> Option<MailHeader<'m>> {
+    /// The value of the topmost header of this name, for the parser.
+    fn stream(&self, name: &str) -> Option<MessageStream<'m>> {
         let (_, bytes) = self.all.iter().find(|(known, _)| known.eq_ignore_ascii_case(name.as_bytes()))?;
-        Some(mailparse::parse_header(bytes).ok()?.0)
+        Some(MessageStream::new(&bytes[name.len() + 1..]))
+    }
+
+    /// The decoded value of the topmost header of this name.
+    pub(super) fn get(&self, name: &str) -> Option<String> {
+        Some(self.stream(name)?.parse_unstructured().as_text().unwrap_or_default().to_owned())
     }
 
     pub(super) fn text(&self, name: &str) -> String {
-        self.get(name).map(|header| header.get_value().to_lowercase()).unwrap_or_default()
+        self.get(name).unwrap_or_default().to_lowercase()
     }
 
-    pub(super) fn mailbox(&self, name: &str) -> Option<SingleInfo> {
-        let header = self.get(name)?;
-        // Some senders forget the quotation marks around a name with a comma, or write a bracket too many.
-        let careless = || {
-            let text = header.get_value();
-            let (name, address) = text.trim_end().strip_suffix('>')?.rsplit_once('<')?;
-            let display_name = name.split('<').next().map(str::to_owned);
-            (!name.contains('@')).then(|| SingleInfo { display_name, addr: address.to_owned() })
-        };
-        let parsed = mailparse::addrparse_header(&header).ok().and_then(|list| list.extract_single_info());
-        let mut mailbox = parsed.filter(|parsed| !parsed.addr.contains('<')).or_else(careless)?;
-        mailbox.addr.make_ascii_lowercase();
-        let is_plain = mailbox.addr.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
-        (is_plain && mailbox.addr.len() <= ADDRESS_MAX).then_some(mailbox)
+    /// The only address of a header. Some senders forget the quotation marks around a name with a comma, or write a
+    /// bracket too many.
+    pub(super) fn mailbox(&self, name: &str) -> Option<Mailbox> {
+        let HeaderValue::Address(list) = self.stream(name)?.parse_address() else { return None };
+        let (last, before) = list.as_list()?.split_last()?;
+        let address = last.address()?.rsplit('<').next()?;
+        let names = before.iter().map(|part| part.name().filter(|_| part.address().is_none()));
+        let mut names: Vec<&str> = names.collect::<Option<_>>()?;
+        names.extend(last.name());
+        let has_others =
+            names[..before.len()].iter().any(|name| name.contains('@')) || last.address()?.matches('@').count() != 1;
+        Mailbox::new(address.trim(), &names.join(", ")).filter(|_| !has_others)
     }
 
     /// When the author says that it was written.
     pub(super) fn written(&self) -> Option<String> {
-        time(&self.get("date")?.get_value())
+        time(&self.get("date")?)
     }
 
     /// When the last server took it.
     pub(super) fn received(&self) -> Option<String> {
-        time(self.get("received")?.get_value().rsplit_once(';')?.1)
+        time(self.get("received")?.rsplit_once(';')?.1)
     }
 }
 
+/// Only the years from 1980 to 2100 are taken for a mail's.
 fn time(text: &str) -> Option<String> {
-    // Accept only 1980 to 2100, since the parser returns 0 for a text without a date.
-    let at = mailparse::dateparse(text).ok().filter(|at| (315_532_800..4_102_444_800).contains(at))?;
+    let parsed = MessageStream::new(format!("{text}\n").as_bytes()).parse_date().into_datetime()?;
+    let at = Some(parsed.to_timestamp()).filter(|at| (315_532_800..4_102_444_800).contains(at))?;
     Some(known_time(Timestamp::from_millis(at.unsigned_abs() * 1_000)))
 }

@@ -9,13 +9,16 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::{
-    Sender,
+    Sender, alias,
     fields::{ADDRESS_MAX, Fields},
     headers::{Author, NAME_MAX, judge},
     results::{Provider, Results, is_https},
 };
 use crate::{
-    import::limits::{HEADING, MAIL_HEAD_MAX_BYTES},
+    import::{
+        limits::{HEADING, MAIL_HEAD_MAX_BYTES},
+        paper,
+    },
     text::{plain, registered_domain},
 };
 
@@ -33,7 +36,7 @@ const FRAME_MAX_BYTES: usize = 32 * 1024;
 /// What the headers of one mail say.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
-    /// The author's address in lower case; empty if it is missing or unusual.
+    /// The author's address in lower case, also behind an alias service; empty if it is missing or unusual.
     pub from: String,
     /// The registered domain of `from` if the provider confirmed it, and otherwise empty.
     pub confirmed: String,
@@ -44,6 +47,8 @@ pub struct Head {
     /// The ids in `In-Reply-To` and `References`, with their angle brackets.
     pub thread: Vec<String>,
     pub subject: String,
+    /// Whether the subject speaks of a bill or of a price.
+    pub is_about_money: bool,
     /// Whether it says that a program wrote it.
     pub is_automatic: bool,
     /// Whether it may be a bounce, or another report about a delivery.
@@ -60,10 +65,10 @@ impl Head {
     pub fn parse(headers: &[u8], provider: &Provider) -> Self {
         let fields = Fields::of(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
         let results = Results::of(&fields, Some(provider));
-        let from = fields.mailbox("from").map(|from| from.addr).unwrap_or_default();
-        let (local, host) = from.rsplit_once('@').unwrap_or_default();
-        let domain = registered_domain(host).unwrap_or_default();
-        let verdict = results.confirm(domain);
+        let outer = fields.mailbox("from").map(|from| from.address).unwrap_or_default();
+        let (local, host) = outer.rsplit_once('@').unwrap_or_default();
+        let (domain, original) = (registered_domain(host).unwrap_or_default(), alias::original(&fields));
+        let verdict = results.confirm(domain).map(|is_confirmed| is_confirmed && original.is_none());
         let raw = |name| fields.raw(name).next().map(|(_, value)| value).unwrap_or_default();
         let has = |name| fields.raw(name).next().is_some();
 
@@ -76,10 +81,11 @@ impl Head {
         let digest = Sha256::new().chain_update(&confirmed).chain_update("\n").chain_update(named);
         // Without an id, only the way that it took tells one mail from the next.
         let digest = digest.chain_update(if has("message-id") { String::new() } else { raw("received") }).finalize();
-        let subject = fields.get("subject").map(|subject| subject.get_value()).unwrap_or_default();
+        let subject = fields.get("subject").unwrap_or_default();
         Self {
             has_failed: verdict.is_none(),
             message_id: ids(&raw("message-id")).into_iter().next().unwrap_or_default(),
+            is_about_money: paper::is_about_money(&subject),
             subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
             is_automatic: has("auto-submitted") && !fields.text("auto-submitted").starts_with("no")
                 || has("x-autoreply")
@@ -95,7 +101,7 @@ impl Head {
                 Some(Author::Company(sender)) => Some(sender),
                 _ => None,
             },
-            from,
+            from: original.map_or_else(|| outer.clone(), |original| original.address),
             confirmed,
             thread,
         }

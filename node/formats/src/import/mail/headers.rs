@@ -4,12 +4,11 @@
 
 use std::{collections::HashSet, sync::LazyLock};
 
-use mailparse::SingleInfo;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
-    Sender,
-    fields::Fields,
+    Sender, alias,
+    fields::{Fields, Mailbox},
     results::{Provider, Results},
 };
 use crate::text::plain;
@@ -34,7 +33,7 @@ static MAILERS: Words = LazyLock::new(|| {
          ccsend constantcontact createsend mailerlite mlsend hubspotemail hs-send wixemails wixshoutout \
          squarespace squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend sarbacane \
          zendesk freshdesk intuit xero stripe paypal squareup sumup pennylane qonto freshbooks waveapps sevdesk \
-         lexoffice zohoinvoice zohobooks",
+         lexoffice zohoinvoice zohobooks simplelogin passmail passinbox anonaddy mozmail duck 33mail",
     )
 });
 /// Role mailboxes that somebody reads.
@@ -142,7 +141,10 @@ pub(super) fn author(mail: &[u8]) -> Option<Author> {
 
 /// `provider` is known for a connected mailbox, and not for an archive.
 pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Provider>) -> Option<Author> {
-    let SingleInfo { addr: from, display_name } = head.mailbox("from")?;
+    let (outer, original) = (head.mailbox("from")?, alias::original(head));
+    let proven = results.confirm(crate::text::registered_domain(outer.address.rsplit_once('@')?.1)?)?;
+    let proven = proven && original.is_none();
+    let Mailbox { address: from, name: shown } = original.unwrap_or(outer);
     let (local, host) = from.rsplit_once('@')?;
     // A provider keeps `no-reply` for itself, but gives `noreply.kevin` or `in.fo` to anybody.
     let is_reserved =
@@ -155,8 +157,7 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
     {
         return None;
     }
-    let proven = results.confirm(domain)?;
-    let shown: String = plain(&display_name.unwrap_or_default()).trim().chars().take(NAME_MAX).collect();
+    let shown: String = plain(&shown).trim().chars().take(NAME_MAX).collect();
 
     // A discussion list puts its bulk headers on what people write.
     let is_discussion = head.text("list-post").contains("mailto:");
@@ -214,7 +215,7 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
         unsubscribe: if proven { results.one_click(head, domain).unwrap_or_default() } else { String::new() },
         first: at.clone(),
         last: at,
-        to: head.mailbox("delivered-to").or_else(|| head.mailbox("to")).map(|to| to.addr).unwrap_or_default(),
+        to: head.mailbox("delivered-to").or_else(|| head.mailbox("to")).map(|to| to.address).unwrap_or_default(),
     }))
 }
 

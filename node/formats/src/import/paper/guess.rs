@@ -4,6 +4,7 @@
 //! if it calls itself one and has a total.
 
 mod labels;
+pub(super) mod mail;
 #[cfg(test)]
 mod tests;
 mod values;
@@ -17,9 +18,10 @@ use self::{
     values::{Day, Money},
 };
 use super::{
-    Category, Reading, iban,
+    Category, Reading, Subtype, iban,
     rows::{self, Cell, Row},
 };
+use crate::import::cell_parsing::plain_number;
 
 /// A paper names itself within this many rows, in a cell of at most this many words.
 const HEAD_ROWS: usize = 40;
@@ -27,6 +29,10 @@ const HEADING_WORDS_MAX: usize = 8;
 /// Another column may put one row between a label and the value below it.
 const BELOW_ROWS: usize = 2;
 const NAME_WORDS_MAX: usize = 6;
+/// These words also head a list of appointments, or a summary of the last bill.
+const VAGUE_REMINDERS: [&str; 3] = ["reminder", "rappel", "herinnering"];
+/// A larger percentage near the word is the tax.
+const DISCOUNT_MAX_PERCENT: i128 = 5;
 /// The legal forms with which the name of a company ends, without their points.
 const LEGAL_FORMS: [&str; 28] = [
     "Ltd", "LTD", "Limited", "plc", "PLC", "Inc", "LLC", "LLP", "Corp", "SA", "SAS", "SASU", "SARL", "Sarl", "EURL",
@@ -34,31 +40,13 @@ const LEGAL_FORMS: [&str; 28] = [
 ];
 
 pub(super) fn reading(rows: &[Row]) -> Reading {
-    let text = rows::text(rows);
-    let sheet = Sheet::of(rows);
-    let (Some(category), Some(total)) = (sheet.category(), sheet.total()) else {
-        return Reading { text, ..Reading::default() };
-    };
-    let is_credit = category == Category::CreditNote || total.amount.is_negative();
-    let currency = values::currency_code(total.currency, &text);
-    let is_month_first = sheet.is_month_first().unwrap_or(currency == Some("USD"));
-    let date = sheet.date(is_month_first);
-    let (zero, direct_debit) = (Decimal::new(0, 0), sheet.labelled(Role::Collected).next().is_some());
-    let is_paid = sheet.labelled(Role::Paid).next().is_some()
-        || sheet.largest(&[Role::Payable]).is_some_and(|left| left.amount == zero);
-    Reading {
-        category: if is_credit { Category::CreditNote } else { Category::Bill },
-        author: sheet.author(),
-        reference: sheet.reference(),
-        date,
-        due: sheet.days(Role::Due, is_month_first).find(|due| Some(*due) >= date),
-        amount: Some(if is_credit && !total.amount.is_negative() { total.amount.negated() } else { total.amount }),
-        payable: is_paid.then_some(zero),
-        currency: currency.map(str::to_owned),
-        iban: iban::list(text.lines().flat_map(iban::find)),
-        direct_debit,
-        text,
-        ..Reading::default()
+    let (sheet, text) = (Sheet::of(rows), rows::text(rows));
+    // A reminder is often a letter, with its amount in a sentence.
+    let is_reminder = sheet.subtype() == Some(Subtype::Reminder);
+    let total = sheet.total().or_else(|| is_reminder.then(|| mail::billed(&text)).flatten());
+    match (sheet.category().or(is_reminder.then_some(Category::Bill)), total) {
+        (Some(category), Some(total)) => Reading { author: sheet.author(), ..sheet.reading(category, total, text) },
+        _ => Reading { text, ..Reading::default() },
     }
 }
 
@@ -77,6 +65,19 @@ struct Label<'r> {
     place: Range<usize>,
 }
 
+impl Label<'_> {
+    /// How many words its cell has, besides numbers and days.
+    fn words(&self) -> usize {
+        self.cell.text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count()
+    }
+
+    /// Whether the number behind it is that of an earlier invoice, as behind "replaces invoice".
+    fn names_the_replaced(&self) -> bool {
+        let words = self.cell.text[self.place.clone()].to_lowercase();
+        ["replace", "remplace", "ersetzt", "vervangt", "sostituisce"].iter().any(|verb| words.contains(verb))
+    }
+}
+
 impl<'r> Sheet<'r> {
     fn of(rows: &'r [Row]) -> Self {
         let mut labels = Vec::new();
@@ -89,12 +90,68 @@ impl<'r> Sheet<'r> {
         Self { rows, labels }
     }
 
+    fn reading(&self, category: Category, total: Money, text: String) -> Reading {
+        let is_credit = category == Category::CreditNote || total.amount.is_negative();
+        let currency = values::currency_code(total.currency, &text);
+        let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
+        let (date, subtype) = (self.date(is_month_first), self.subtype().filter(|_| !is_credit));
+        let mut references = self.references();
+        let reference = references.next();
+        let names_another = is_credit || subtype == Some(Subtype::Correction);
+        let mut reading = Reading {
+            category: if is_credit { Category::CreditNote } else { Category::Bill },
+            subtype,
+            refers_to: references.find(|other| names_another && Some(other) != reference.as_ref()),
+            reference,
+            date,
+            due: self.days(Role::Due, is_month_first).find(|due| Some(*due) >= date),
+            amount: Some(if is_credit && !total.amount.is_negative() { total.amount.negated() } else { total.amount }),
+            payable: self.left().filter(|left| *left != total.amount && (!is_credit || *left == Decimal::new(0, 0))),
+            currency: currency.map(str::to_owned),
+            iban: iban::list(text.lines().flat_map(iban::find)),
+            direct_debit: self.labelled(Role::Collected).next().is_some(),
+            text,
+            ..Reading::default()
+        };
+        for label in self.labelled(Role::Discount).take(super::DISCOUNTS_MAX) {
+            add_discount(&mut reading, &rows::text(&self.rows[label.row..=label.row]), is_month_first);
+        }
+        reading
+    }
+
+    /// What the paper says is left to pay. It is negative if the company owes money.
+    fn left(&self) -> Option<Decimal> {
+        let is_paid = self.labelled(Role::Paid).next().is_some();
+        let refund = self.largest(&[Role::Refund]).map(|refund| refund.amount);
+        let refund = refund.map(|refund| if refund.is_negative() { refund } else { refund.negated() });
+        let stated = || [Role::Left, Role::Payable].into_iter().find_map(|role| self.largest(&[role]));
+        is_paid.then_some(Decimal::new(0, 0)).or_else(|| Some(stated()?.amount)).or(refund)
+    }
+
+    fn subtype(&self) -> Option<Subtype> {
+        self.head().find_map(|label| match label.role {
+            Role::Correction => Some(Subtype::Correction),
+            Role::Reminder => {
+                let (text, words) = (&label.cell.text, label.words());
+                let is_vague = VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
+                let has_number = || {
+                    let beside = self.head().filter(|other| std::ptr::eq(other.cell, label.cell));
+                    beside
+                        .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
+                        .any(|other| reference(&text[other.place.end..]).is_some())
+                };
+                (words <= HEADING_WORDS_MAX && (!is_vague || words <= 2 || has_number())).then_some(Subtype::Reminder)
+            }
+            _ => None,
+        })
+    }
+
     /// What the largest heading says. Without one, the label of an invoice's number or date will do.
     fn category(&self) -> Option<Category> {
         let headings = self.head().filter(|label| {
-            let is_short = label.cell.text.split_whitespace().count() <= HEADING_WORDS_MAX;
+            let is_short = label.words() <= HEADING_WORDS_MAX;
             match label.role {
-                Role::Bill => is_short,
+                Role::Bill | Role::Correction => is_short,
                 Role::Reference | Role::Issued => true,
                 Role::CreditNote | Role::NoBill => is_short && label.place.start == 0,
                 _ => false,
@@ -109,7 +166,7 @@ impl<'r> Sheet<'r> {
     }
 
     fn total(&self) -> Option<Money> {
-        self.largest(&[Role::Gross]).or_else(|| self.largest(&[Role::Total, Role::Payable]))
+        self.largest(&[Role::Gross]).or_else(|| self.largest(&[Role::Total, Role::Payable, Role::Left]))
     }
 
     /// The largest amount with such a label, since the totals of a bill's parts are smaller than its own.
@@ -133,7 +190,9 @@ impl<'r> Sheet<'r> {
     /// The day with the best label, or one beside a heading, or else the first one in a row that names no other day.
     fn date(&self, is_month_first: bool) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date].into_iter().flat_map(|role| self.days(role, is_month_first));
-        let headings = self.head().filter(|it| matches!(it.role, Role::Bill | Role::CreditNote | Role::Reference));
+        let headings = self
+            .head()
+            .filter(|it| matches!(it.role, Role::Bill | Role::CreditNote | Role::Correction | Role::Reference));
         let beside = headings.flat_map(|label| self.behind(label)).filter_map(|text| first_day(text, is_month_first));
         let others: Vec<_> = self.labelled(Role::Due).chain(self.labelled(Role::OtherDay)).map(|it| it.row).collect();
         let rows = self.rows.iter().enumerate().take(HEAD_ROWS).filter(|(row, _)| !others.contains(row));
@@ -146,21 +205,33 @@ impl<'r> Sheet<'r> {
         self.labelled(role).filter_map(move |label| self.near(label).find_map(day))
     }
 
-    /// A credit note's own number comes before that of the bill which it names.
-    fn reference(&self) -> Option<String> {
-        let labels = [Role::CreditNote, Role::Reference, Role::Bill].into_iter().flat_map(|role| self.labelled(role));
-        labels.filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS).find_map(|label| {
-            // Below a heading stands an address more often than a number.
-            let is_alone = |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
-            self.behind(label).take(2).chain(self.below(label).filter(is_alone)).find_map(reference)
-        })
+    /// The numbers of bills that it names. Its own comes before that of the bill which it corrects or credits.
+    fn references(&self) -> impl Iterator<Item = String> {
+        let is_heading = |label: &&Label<'r>| label.role == Role::Correction && !label.names_the_replaced();
+        let headings = self.labelled(Role::CreditNote).chain(self.labels.iter().filter(is_heading));
+        let others = [Role::Reference, Role::Bill, Role::Correction].into_iter().flat_map(|role| self.labelled(role));
+        headings.chain(others).filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS).filter_map(
+            |label| {
+                // Below a heading stands an address more often than a number.
+                let is_alone = |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
+                let marked = label.cell.text[label.place.end..].split_once(['°', '#']).map(|(_, rest)| rest);
+                self.behind(label).take(2).chain(marked).chain(self.below(label).filter(is_alone)).find_map(reference)
+            },
+        )
     }
 
-    /// The first name of a company that is not marked as the customer's.
+    /// The first name of a company that is not marked as the customer's, or else the words with which the paper begins.
     fn author(&self) -> Option<String> {
         let buyers = self.labelled(Role::Buyer).flat_map(|label| self.near(label));
         let buyers: Vec<String> = buyers.filter_map(company).collect();
-        self.rows.iter().flatten().filter_map(|cell| company(&cell.text)).find(|name| !buyers.contains(name))
+        let mut named = self.rows.iter().flatten().filter_map(|cell| company(&cell.text));
+        let first = self.rows.first()?.first().map(|cell| cell.text.trim()).filter(|first| {
+            first.starts_with(char::is_uppercase)
+                && first.split_whitespace().count() <= NAME_WORDS_MAX
+                && !first.contains(|letter: char| letter.is_ascii_digit() || letter == ':')
+                && labels::find(first).is_empty()
+        });
+        named.find(|name| !buyers.contains(name)).or(first.map(str::to_owned))
     }
 
     fn head(&self) -> impl Iterator<Item = &Label<'r>> {
@@ -191,6 +262,18 @@ impl<'r> Sheet<'r> {
     }
 }
 
+/// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until the bill is due.
+fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Option<()> {
+    let percent = line.split_once('%')?.0.trim_end().rsplit([' ', '(', ':', '\t']).next().and_then(plain_number)?;
+    let words = labels::words(line);
+    let is_days = |word: &str| ["day", "jour", "tag", "dag", "dia", "giorn"].iter().any(|it| word.starts_with(it));
+    let days = words.windows(2).find(|pair| is_days(&pair[1].0)).and_then(|pair| reading.days_later(&pair[0].0));
+    let until = first_day(line, is_month_first).or(days).or(reading.due)?;
+    let base =
+        reading.payable.or(reading.amount).filter(|_| percent.millionths() <= Some(DISCOUNT_MAX_PERCENT * 1_000_000));
+    reading.add_discount(percent, base?, until)
+}
+
 fn first_day(text: &str, is_month_first: bool) -> Option<Date> {
     let Day { day_first, month_first, .. } = values::days(text).into_iter().next()?;
     if is_month_first { month_first.or(day_first) } else { day_first.or(month_first) }
@@ -204,7 +287,10 @@ fn reference(text: &str) -> Option<String> {
     let is_day = values::days(text).first().is_some_and(|day| text.find(word) == Some(day.place.start));
     let is_number =
         word.contains(|letter: char| letter.is_ascii_digit()) && !is_day && values::amounts(word).is_empty();
-    is_number.then(|| word.to_owned())
+    // A long number is often printed in groups of three digits.
+    let is_digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
+    let groups = words.take_while(|group| word.len() <= 3 && is_digits(word) && group.len() == 3 && is_digits(group));
+    is_number.then(|| [word].into_iter().chain(groups).collect::<Vec<_>>().join(" "))
 }
 
 /// The name before a legal form, if a part of the text begins with it.

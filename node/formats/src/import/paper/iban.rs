@@ -12,7 +12,7 @@ const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 
 const LISTED_MAX: usize = 16;
 
 /// The IBAN in capitals and without blanks, if the text is one.
-pub(super) fn parse(text: &str) -> Option<String> {
+pub(crate) fn parse(text: &str) -> Option<String> {
     let iban = text.split_whitespace().collect::<String>().to_ascii_uppercase();
     let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else { return None };
     let rest = iban[4..].chars().chain(iban[..4].chars()).try_fold(0, |rest, letter| {

@@ -3,9 +3,12 @@
 //! Factur-X, ZUGFeRD 2, XRechnung and Peppol are profiles of these. Each value is taken from its exact place, since
 //! the lines of an invoice have elements with the same names as its totals.
 
-use allod_protocol::model::value::{Date, Decimal};
+use std::collections::HashSet;
 
-use super::{Category, Reading, iban};
+use allod_protocol::model::value::{Date, Decimal};
+use itertools::Itertools;
+
+use super::{Category, Reading, Subtype, iban};
 use crate::import::{
     Format,
     cell_parsing::{compact_day, plain_number},
@@ -17,8 +20,17 @@ use crate::import::{
 /// The types of document in UNTDID 1001 that are credit notes.
 const CREDIT_NOTES: [&str; 13] =
     ["81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532"];
+/// Those that replace an earlier invoice.
+const CORRECTIONS: [&str; 4] = ["384", "471", "472", "473"];
 /// The means of payment in UNTDID 4461 that are direct debits.
 const DIRECT_DEBITS: [&str; 2] = ["49", "59"];
+/// The elements that are the lines of an invoice, and those that hold a line's quantity and its amount without tax.
+const LINES: [&str; 3] = ["IncludedSupplyChainTradeLineItem", "InvoiceLine", "CreditNoteLine"];
+const LINE_CELLS: [&[&str]; 3] = [
+    &["Name"],
+    &["BilledQuantity", "InvoicedQuantity", "CreditedQuantity"],
+    &["LineTotalAmount", "LineExtensionAmount"],
+];
 /// The elements whose texts a person may search for.
 const WORDED: [&str; 7] =
     ["Name", "RegistrationName", "Description", "Content", "Note", "CityName", "PaymentReference"];
@@ -53,9 +65,19 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         (reading.amount, reading.payable) =
             (reading.amount.map(Decimal::negated), reading.payable.map(Decimal::negated));
     }
-    for leaf in root.leaves().filter(|leaf| WORDED.contains(&leaf.name.as_str())) {
+    // A final invoice names those of its prepayments, which stay debts of their own.
+    if reading.category == Category::Bill && reading.subtype.is_none() {
+        reading.refers_to = None;
+    }
+    let cells =
+        |line: Tree<'_>| LINE_CELLS.map(|names| line.all(names).first().map_or("", |it| it.own_text()).to_owned());
+    let lines = Vec::from_iter(root.all(&LINES).into_iter().map(cells));
+    let items: HashSet<&str> = lines.iter().map(|[name, ..]| name.as_str()).collect();
+    let words = root.leaves().filter(|leaf| WORDED.contains(&leaf.name.as_str())).map(|leaf| leaf.text.trim());
+    let words = words.filter(|words| !items.contains(words)).map(str::to_owned);
+    for line in lines.iter().map(|cells| cells.join("\t")).chain(words).dedup() {
         if reading.text.len() < PAPER_TEXT_MAX_BYTES {
-            reading.text.extend([leaf.text.trim(), "\n"]);
+            reading.text.extend([line.as_str(), "\n"]);
         }
     }
     Some((format, Reading { is_exact: true, ..reading }))
@@ -77,8 +99,11 @@ fn cii(root: Tree<'_>) -> Reading {
     // Terms with a discount name the last day of the discount, and not the day on which the bill is due.
     let has_discount = |terms: &&Tree<'_>| !terms.child("ApplicableTradePaymentDiscountTerms").name().is_empty();
     let due = |terms: &Tree<'_>| day(terms.text("DueDateDateTime"));
-    Reading {
+    let earlier = settlement.child("InvoiceReferencedDocument");
+    let mut reading = Reading {
         category: category(head.child("TypeCode")),
+        subtype: subtype(head.child("TypeCode")),
+        refers_to: text(earlier.child("IssuerAssignedID")).or_else(|| text(earlier.child("ID"))),
         author: text(part(trade, "TradeAgreement").child("SellerTradeParty").child("Name")),
         reference: text(head.child("ID")),
         date: day(head.text("IssueDateTime")),
@@ -89,7 +114,14 @@ fn cii(root: Tree<'_>) -> Reading {
         iban: iban::list(means.iter().map(|means| means.text("PayeePartyCreditorFinancialAccount/IBANID"))),
         direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
         ..Reading::default()
+    };
+    for terms in &terms {
+        let discount = terms.child("ApplicableTradePaymentDiscountTerms");
+        let until = reading.days_later(discount.child("BasisPeriodMeasure").own_text()).or_else(|| due(terms));
+        add_stated_discount(&mut reading, discount, ["CalculationPercent", "ActualDiscountAmount"], until);
+        add_coded_discounts(&mut reading, terms.child("Description").own_text());
     }
+    reading
 }
 
 fn ubl(root: Tree<'_>) -> Reading {
@@ -98,7 +130,9 @@ fn ubl(root: Tree<'_>) -> Reading {
     let (total, payable) = (money(sums, "TaxInclusiveAmount", currency), money(sums, "PayableAmount", currency));
     let prepaid = money(sums, "PrepaidAmount", currency).0.unwrap_or(Decimal::new(0, 0));
     let other_dues = means.iter().copied().chain(root.all(&["PaymentTerms"])).map(|it| it.child("PaymentDueDate"));
-    Reading {
+    let mut reading = Reading {
+        subtype: subtype(root.child("InvoiceTypeCode")),
+        refers_to: text(root.child("BillingReference").child("InvoiceDocumentReference").child("ID")),
         category: if root.name() == "Invoice" { category(root.child("InvoiceTypeCode")) } else { Category::CreditNote },
         author: text(seller.child("PartyLegalEntity").child("RegistrationName"))
             .or_else(|| text(seller.child("PartyName").child("Name"))),
@@ -112,7 +146,39 @@ fn ubl(root: Tree<'_>) -> Reading {
         iban: iban::list(means.iter().map(|means| means.child("PayeeFinancialAccount").child("ID").own_text())),
         direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
         ..Reading::default()
+    };
+    for terms in root.all(&["PaymentTerms"]) {
+        let until = day(terms.child("SettlementPeriod").child("EndDate").own_text());
+        add_stated_discount(&mut reading, terms, ["SettlementDiscountPercent", "SettlementDiscountAmount"], until);
+        add_coded_discounts(&mut reading, terms.child("Note").own_text());
     }
+    reading
+}
+
+/// Adds the discount that two elements state as a percentage or as an amount.
+fn add_stated_discount(reading: &mut Reading, terms: Tree<'_>, names: [&str; 2], until: Option<Date>) -> Option<()> {
+    let ([percent, amount], until) =
+        (names.map(|name| plain_number(terms.child(name).own_text())), until.or(reading.due)?);
+    match amount {
+        Some(amount) => reading.add_discount(Decimal::new(100, 0), amount, until),
+        None => reading.add_discount(percent?, reading.payable.or(reading.amount)?, until),
+    }
+}
+
+/// Adds the discounts that XRechnung writes into the terms as `#SKONTO#TAGE=14#PROZENT=3.00#BASISBETRAG=20.00#`.
+fn add_coded_discounts(reading: &mut Reading, terms: &str) {
+    for coded in terms.split("#SKONTO#").skip(1).take(super::DISCOUNTS_MAX) {
+        let value = |name: &str| coded.split('#').find_map(|part| part.strip_prefix(name));
+        let base = value("BASISBETRAG=").and_then(plain_number).or(reading.payable).or(reading.amount);
+        let until = value("TAGE=").and_then(|days| reading.days_later(days));
+        if let (Some(percent), Some(base), Some(until)) = (value("PROZENT=").and_then(plain_number), base, until) {
+            reading.add_discount(percent, base, until);
+        }
+    }
+}
+
+fn subtype(code: Tree<'_>) -> Option<Subtype> {
+    CORRECTIONS.contains(&code.own_text()).then_some(Subtype::Correction)
 }
 
 fn category(code: Tree<'_>) -> Category {

@@ -1,6 +1,6 @@
 //! What Today says about bills: those that are due soon, those that just came, and those that wait.
 
-use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments, Text};
+use allod_api::{BillState, DOCUMENT_NEW_DAYS, DocumentJson, ListDocuments, Subtype, Text};
 use allod_client::ClientError;
 use allod_core::finance::days_between;
 use allod_messages::{bills::Worded, insights::figures::number};
@@ -24,7 +24,7 @@ const DUE: &str = "/documents?due=true";
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListDocuments::new().current(true)).await?;
     let locale = locale();
-    let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| bill.warnings.is_empty());
+    let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| !needs_a_check(bill));
     let sound =
         sound.into_iter().map(|one| Worded::new(one, &locale)).sorted_by_key(|bill| bill.due_day()).collect_vec();
     // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders share one turn.
@@ -32,6 +32,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let doubtful = in_turns(doubtful, |bill| bill.sender.as_text());
     let doubtful = doubtful.into_iter().map(|one| Worded::new(one, &locale)).collect_vec();
     let mut items = Vec::from_iter(summary(&sound, &doubtful));
+    let others =
+        all.iter().filter(|one| other_news(one).is_some()).sorted_by_key(|one| std::cmp::Reverse(&one.received));
+    let others = in_turns(others, |one| one.sender.as_text()).into_iter().take(NAMED_MAX);
+    items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
     let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
     for bills in [&sound, &doubtful] {
         let (mut due, mut new) = (0, 0);
@@ -65,6 +69,38 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(items)
 }
 
+/// Whether a bill has a warning, or may be one that is counted already.
+fn needs_a_check(bill: &DocumentJson) -> bool {
+    !bill.warnings.is_empty() || bill.maybe_part_of.is_some()
+}
+
+/// The rank and the title of a document that asks for no payment, and is news all the same.
+fn other_news(one: &DocumentJson) -> Option<(Rank, &'static str)> {
+    match one.subtype {
+        Some(Subtype::PriceNotice) => Some((Rank::Dearer, "documents-news-price")),
+        Some(Subtype::Unread) => Some((Rank::NewBill, "documents-news-unread")),
+        _ if one.state == BillState::Credit => Some((Rank::NewBill, "documents-news-back")),
+        _ => one.reminded.as_ref().map(|_| (Rank::NewBill, "documents-news-reminded")),
+    }
+}
+
+fn other_item(one: &Worded<'_>) -> Option<Item> {
+    let (rank, title) = other_news(one)?;
+    // Anybody can take a company's name, so the sender stands beside it.
+    let line = html! {
+        @if one.subtype == Some(Subtype::Unread) { (quoted(&one.title)) " " } @else { (one.line()) }
+        @if one.state == BillState::None {
+            (one.say(if one.sender.is_some() { "documents-news-sent-by" } else { "documents-warning-unconfirmed" }))
+        }
+    };
+    let item = Item::new(rank, one.say(title), one.path(), line).cause(one.left.as_text()).done_as("page-today-ignore");
+    Some(if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
+        item
+    } else {
+        item.doubtful()
+    })
+}
+
 /// Says what is to pay within a week, overdue bills included. A bill with a warning is in no total.
 fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
     sound.iter().chain(doubtful).find(|bill| bill.state == BillState::Due)?;
@@ -89,7 +125,7 @@ fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
 
 /// The field that says how much is to pay.
 fn owed_field(bill: &Worded<'_>) -> &'static str {
-    if bill.payable.is_some() && bill.state == BillState::Due { "payable" } else { "amount" }
+    if bill.left.is_some() && bill.state != BillState::Paid { "left" } else { "amount" }
 }
 
 fn owed(bill: &Worded<'_>) -> Decimal {
@@ -107,7 +143,7 @@ fn total(bills: &[&Worded<'_>]) -> Markup {
 
 /// Whether Allod may ask the user to pay it. One that seems to be a direct debit could get paid twice.
 fn is_to_pay(bill: &Worded<'_>) -> bool {
-    bill.state == BillState::Due && bill.warnings.is_empty() && !bill.direct_debit
+    bill.state == BillState::Due && !needs_a_check(bill) && !bill.direct_debit
 }
 
 /// The days until its due day, unless it is sure that the user need not pay it.
@@ -126,7 +162,8 @@ fn is_new(bill: &Worded<'_>) -> bool {
     let came = time(&bill.received).and_then(|at| bill.locale.local_date(at));
     let written = bill.date.as_ref().or(bill.due.as_ref()).and_then(|date| date.parse().ok());
     bill.is_bill_or_credit()
-        && !(bill.marked_paid || bill.is_settled())
+        && other_news(bill).is_none()
+        && !(bill.state == BillState::Paid && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty()))
         && came.is_some_and(|day| age(day) <= DOCUMENT_NEW_DAYS)
         && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
 }

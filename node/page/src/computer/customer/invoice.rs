@@ -1,87 +1,129 @@
 //! The screen on which a company writes an invoice and gives it to a customer.
 
-use allod_api::{GiveToPeer, GivenJson, PeerJson};
+use allod_api::{GivenJson, INVOICE_KIND, PeerJson, SendInvoice};
+use allod_formats::invoice::{Invoice, InvoiceError, InvoiceLine};
 use allod_messages::{things::field_label, typed};
-use allod_protocol::{
-    model::value::{Type, Value},
-    step::command::Delivery,
+use allod_protocol::{model::value::Type, step::command::Delivery};
+use axum::{
+    extract::{Multipart, Path},
+    routing,
 };
-use maud::html;
-use serde_json::Map;
+use data_encoding::BASE64;
+use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, customer_path, late, parts::*,
 };
 
-const KIND: &str = "invoice";
-/// The longest number, in characters.
-const NUMBER_MAX: usize = 40;
+/// How many lines the form has. A longer invoice comes as its original, or through the gateway.
+const LINES: usize = 8;
+const LINE_INPUTS: [&str; 4] = ["name", "quantity", "net_amount", "vat_rate"];
+/// A larger original than an invoice takes still gets a sentence, and the form keeps what was typed.
+const FORM_MAX_BYTES: usize = 32 << 20;
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/customers/{id}/invoice", new, give)
+    let path = "/customers/{id}/invoice";
+    Routes::new().get(path, new).route(path, routing::post(give)).body_limit(FORM_MAX_BYTES)
 }
 
 async fn new(context: PageContext, id: String) -> PageResult {
     let (peer, today) = (open(&context, &id).await?, locale().day_ahead(0).to_string());
-    form(&context, &peer, &FormData::of(&[("date", &today), ("currency", "EUR")]), "")
+    form(&context, &peer, &FormData::of(&[("issue_date", &today), ("currency", "EUR")]), "")
 }
 
 /// `wrong` names the input that gets the focus.
 fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
-    let label = |name: &str| html! { (field_label(&locale(), KIND, name)) };
-    let input = |name, kind| Field { kind, ..Field::text(name, label(name), sent.one(name)) }.checked(name == wrong);
+    let label = |name: &str| html! { (field_label(&locale(), INVOICE_KIND, name)) };
+    let input = |name: &str, label: Markup| {
+        let kind = if name.ends_with("_date") { "date" } else { "text" };
+        Field { kind, ..Field::text(name, label, sent.one(name)) }.checked(name == wrong)
+    };
     context.question(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
         div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
-        (context.form(below(peer, "invoice"), html! {
+        form.stack method="post" enctype="multipart/form-data" action=(context.to(below(peer, "invoice"))) {
             div.part {
-                (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
-                @let label = hinted(label("text"), "page-serve-invoice-text");
-                (TextArea::new("text", label, sent.one("text")).max_length(2000))
+                (input("number", label("number"))) (input("issue_date", label("date"))) (input("due_date", label("due")))
+                (input("total_with_vat", hinted(label("total"), "page-serve-invoice-total")))
+                (input("currency", label("currency"))) (input("payment_account", label("iban")))
+                @let text = hinted(label("text"), "page-serve-invoice-text");
+                (TextArea::new("note", text, sent.one("note")).max_length(2000))
+                div.field {
+                    label for="original" { (hinted(label("file"), "page-serve-invoice-original")) }
+                    input type="file" id="original" name="original" accept=".pdf,.xml";
+                }
+                details #lines open[!lines(sent).is_empty()] {
+                    (summary_line("page-serve-invoice-lines"))
+                    div.opened { @for number in 1..=LINES { fieldset {
+                        (legend(msg!("page-serve-invoice-line", number)))
+                        div.filters { @for name in LINE_INPUTS {
+                            (input(&format!("{name}{number}"), say(format!("page-serve-invoice-{name}"))))
+                        } }
+                    } } }
+                }
+                details #more open[sent.has("paid_amount") || sent.has("preceding_invoice")] {
+                    (summary_line("page-serve-invoice-more"))
+                    div.opened {
+                        (input("paid_amount", say("page-serve-invoice-paid")))
+                        (input("preceding_invoice", hinted(label("refers_to"), "page-serve-invoice-preceding")))
+                    }
+                }
             }
             (note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
             (submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
-        }))
+        }
     })
 }
 
-/// Reads the form as the path and the fields of a record.
-///
-/// # Errors
-/// The name of the first input that is wrong.
-fn read(sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'static str> {
-    let number = sent.one("number");
-    if !number.contains(char::is_alphanumeric) || number.chars().count() > NUMBER_MAX {
-        return Err("number");
-    }
-    // An id holds no slash or space, which numbers such as 2027/014 have.
-    let id = number.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
-    let date = typed::written(Type::Date, sent.one("date"), lang()).unwrap_or_else(|| sent.one("date").to_owned());
-    Value::parse(Type::Date, &date).map_err(|_| "date")?;
-    let total = typed::amount(sent.one("total"), lang());
-    let total = total.filter(|total| Value::parse(Type::Decimal, total).is_ok()).ok_or("total")?;
-    let currency = sent.one("currency").to_ascii_uppercase();
-    if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
-        return Err("currency");
-    }
-    let text = sent.one("text").replace('\r', "");
-    let all = [("number", number.to_owned()), ("date", date), ("total", total), ("currency", currency), ("text", text)];
-    let filled = all.into_iter().filter(|(_, value)| !value.is_empty());
-    Ok((format!("{KIND}/{id}"), filled.map(|(name, value)| (name.to_owned(), value.into())).collect()))
+/// An amount as the API takes it. One that can't be read stays as typed, and is then refused by name.
+fn amount(sent: &FormData, name: &str) -> Option<String> {
+    let typed = sent.some(name)?.trim_end_matches(['%', ' ']);
+    Some(typed::amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
 }
 
-async fn give(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+fn lines(sent: &FormData) -> Vec<InvoiceLine> {
+    let line = |number: usize| {
+        let [name, quantity, net, rate] = LINE_INPUTS.map(|name| format!("{name}{number}"));
+        [&name, &quantity, &net, &rate].iter().any(|input| sent.has(input)).then(|| InvoiceLine {
+            name: sent.one(&name).to_owned(),
+            quantity: amount(sent, &quantity),
+            net_amount: amount(sent, &net).unwrap_or_default(),
+            vat_rate: amount(sent, &rate),
+        })
+    };
+    (1..=LINES).filter_map(line).collect()
+}
+
+fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
+    let text = |name| sent.some(name).map(|text| text.replace('\r', ""));
+    let day = |name| text(name).map(|day| typed::written(Type::Date, &day, lang()).unwrap_or(day));
+    Invoice {
+        number: sent.one("number").to_owned(),
+        issue_date: day("issue_date").unwrap_or_default(),
+        due_date: day("due_date"),
+        currency: sent.one("currency").to_ascii_uppercase(),
+        preceding_invoice: text("preceding_invoice"),
+        lines: lines(sent),
+        vat_total: None,
+        total_with_vat: amount(sent, "total_with_vat"),
+        paid_amount: amount(sent, "paid_amount"),
+        payment_account: text("payment_account"),
+        note: text("note"),
+        original: original.map(|bytes| BASE64.encode(bytes)),
+    }
+}
+
+async fn give(mut context: PageContext, Path(id): Path<String>, form_data: Multipart) -> PageResult {
     let peer = open(&context, &id).await?;
-    let number = sent.one("number");
-    let (wrong, why) = match read(&sent) {
-        Err(wrong) => (wrong, late(say(format!("page-serve-invoice-bad-{wrong}")))),
-        // The route would replace the values, and a mistyped number would change an invoice that the customer has.
-        Ok((record, _)) if !context.fields_or_none(&record).await?.is_empty() => {
-            ("number", late(msg!("page-serve-invoice-exists", number)))
-        }
-        Ok((record, fields)) => match context.try_call(GiveToPeer::new(&peer.id, record, fields)).await {
-            Err(error) => ("", late(context.refusal(&error)?)),
+    let too_large = |_| context.tell(below(&peer, "invoice"), late(say("page-serve-invoice-bad-original")));
+    let (sent, files) = FormData::with_files(form_data).await.map_err(too_large)?;
+    let original = files.first().map(|(_, bytes)| &bytes[..]).filter(|bytes| !bytes.is_empty());
+    let (invoice, number) = (read(&sent, original), sent.one("number"));
+    let (wrong, why) = match invoice.fields() {
+        Err(InvoiceError(wrong, _)) => (wrong, late(say(format!("page-serve-invoice-bad-{wrong}")))),
+        Ok(_) => match context.try_call(SendInvoice { name: peer.id.clone(), body: invoice }).await {
+            Err(error) => ("number", late(context.refusal(&error)?)),
             Ok(GivenJson { told }) => {
                 let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
                 let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
@@ -89,6 +131,9 @@ async fn give(mut context: PageContext, id: String, sent: FormData) -> PageResul
             }
         },
     };
-    context.said = Some(why);
+    // A browser forgets a chosen file.
+    context.said = Some(
+        html! { (why) @if original.is_some() && wrong != "original" { " " (say("page-serve-invoice-choose-again")) } },
+    );
     form(&context, &peer, &sent, wrong)
 }

@@ -31,8 +31,11 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
     }
 }
 
-/// Renders the first payments as they would be imported.
-pub(super) fn payments(table: &Understood) -> Markup {
+/// Renders the first payments, or the totals of the readings, as they would be imported.
+pub(super) fn preview(table: &Understood) -> Markup {
+    if !table.readings.is_empty() {
+        return ledger(imports::readings(table, lang()), |sentence| html! { p { (sentence) } });
+    }
     html! {
         ul.ledger.payments { @for payment in &table.rows {
             @let [day, payee, what] = imports::in_words(payment, lang());
@@ -108,10 +111,10 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
         (back("/import/done", "page-import-title"))
         (heading(msg!("page-table-title", file = &outcome.name), lead))
         section.part { h2 #cells { (say("page-table-cells")) } (cells(&table)) }
-        @if !table.rows.is_empty() {
+        @if table.has_preview() {
             section.part {
                 (subheading(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" }))
-                (payments(&table))
+                (preview(&table))
             }
         }
         (context.part_form(path(place), html! {
@@ -158,11 +161,12 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     let found = table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
     let (here, has_payments) = (path(place), is_payments(&map_of(&table)));
-    let title = if has_payments { "page-table-check" } else { "page-table-no-payments" };
+    let other = if table.readings.is_empty() { "page-table-no-payments" } else { "page-table-check-readings" };
+    let title = if has_payments { "page-table-check" } else { other };
     context.question(Tab::Data, "page-import-title").show(html! {
         (back(&here, "page-table-questions"))
         (heading(title, msg!("page-table-remembers", file = &outcome.name)))
-        @if has_payments { div.part { (payments(&table)) } }
+        @if has_payments || table.has_preview() { div.part { (preview(&table)) } }
         @let hidden = [("file", outcome.name.as_str()), ("map", &table.map)];
         (context.confirm(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
     })
@@ -184,7 +188,9 @@ async fn import_again(context: &PageContext, place: usize, outcome: Outcome, byt
             context.call(UndoImport::new(answer.import.as_text())).await?;
             ImportFile::new()
         }
-        _ => next_of(&outcomes),
+        // She is correcting what this very file wrote.
+        Ok(_) => next_of(&outcomes).replace(true),
+        Err(_) => next_of(&outcomes),
     };
     let read =
         import_file(context, request.map(map), outcome.name, bytes).await.map_err(|error| context.trouble(&error))?;

@@ -19,6 +19,8 @@ static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
 pub(super) enum Role {
     Bill,
     CreditNote,
+    Reminder,
+    Correction,
     NoBill,
     Reference,
     Issued,
@@ -28,6 +30,9 @@ pub(super) enum Role {
     Gross,
     Total,
     Payable,
+    Left,
+    Refund,
+    Discount,
     OtherSum,
     Collected,
     Paid,

@@ -88,3 +88,32 @@ fn only_a_statement_makes_a_bill_paid_or_collected() {
     let paid = with("Amount due\t0.00");
     assert_eq!([shown(paid.amount), shown(paid.payable)], ["9.9", "0"]);
 }
+
+#[test]
+fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_seller() {
+    let text = "Énergie du Val\nFacture de régularisation du 21/12/2026 N° 33 118 402 771\nTotal TTC\t974,88 €\n\
+        Déjà payé\t763,00 €\nReste à payer\t211,88 €";
+    assert_eq!(said(text), "Énergie du Val|33 118 402 771|2026-12-21|-|974.88|EUR");
+    assert_eq!(shown(guess(text).payable), "211.88");
+    assert_eq!(shown(guess("Facture\nTotal TTC\t700,00 €\nSolde en votre faveur\t63,00 €").payable), "-63");
+    let discounted = guess("Rechnung\nDatum 02.03.2026\nSumme 200,00 €\nInnerhalb 10 Tagen 2 % Skonto");
+    assert_eq!(
+        discounted.discounts.iter().map(|(until, off)| format!("{until} {off}")).collect::<String>(),
+        "2026-03-12 4"
+    );
+}
+
+#[test]
+fn a_reminder_a_correction_and_a_credit_note_name_their_invoice() {
+    let sort = |text: &str| {
+        let Reading { subtype, reference, refers_to, amount, .. } = guess(text);
+        [shown(subtype.map(|it| it.as_str())), shown(reference), shown(refers_to), shown(amount)].join("|")
+    };
+    assert_eq!(sort("Relance\nNotre facture n° F-204 de 47,30 € reste impayée."), "reminder|F-204|-|47.3");
+    assert_eq!(
+        sort("Facture rectificative n° F-210\nAnnule et remplace F-204\nTotal 40,00 €"),
+        "correction|F-210|F-204|40"
+    );
+    assert_eq!(sort("Credit note C-7\nInvoice number F-204\nTotal €5.00"), "-|C-7|F-204|-5");
+    assert_eq!(sort("Facture n° F-204\nRappel de votre dernière facture\nTotal 40,00 €"), "-|F-204|-|40");
+}

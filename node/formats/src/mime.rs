@@ -1,0 +1,54 @@
+//! Takes the text and the files out of a mail that `mail-parser` has parsed. Only sandboxed children call this.
+
+mod html;
+
+use itertools::Itertools;
+use mail_parser::{
+    Message, MessageParser, MessagePart, MimeHeaders, PartType,
+    decoders::{base64::base64_decode, quoted_printable::quoted_printable_decode},
+};
+
+/// Parses a mail. Returns `None` if it has no headers.
+#[must_use]
+pub fn parse(bytes: &[u8]) -> Option<Message<'_>> {
+    MessageParser::new().parse(bytes)
+}
+
+/// What a person reads in a mail: its plain version, or else the words of its HTML.
+#[must_use]
+pub fn text(mail: &Message<'_>) -> String {
+    versions(mail).into_iter().find(|text| !text.trim().is_empty()).unwrap_or_default()
+}
+
+/// The plain version and the HTML version as text. They are equal if the mail has only one.
+pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
+    let words = |id: &u32| match &mail.part(*id)?.body {
+        PartType::Text(text) => Some(text.to_string()),
+        PartType::Html(text) => Some(html::text(text)),
+        _ => None,
+    };
+    [&mail.text_body, &mail.html_body].map(|parts| parts.iter().filter_map(words).join("\n"))
+}
+
+/// A part's media type in lower case, such as `application/pdf`.
+pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
+    let named = part.content_type().map(|of| format!("{}/{}", of.ctype(), of.subtype().unwrap_or_default()));
+    named.unwrap_or_else(|| "text/plain".to_owned()).to_ascii_lowercase()
+}
+
+/// The bytes of a part as they were attached. The parser would convert a text to UTF-8, and so change an XML invoice.
+pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
+    if let (PartType::Binary(bytes) | PartType::InlineBinary(bytes), false) = (&part.body, part.is_encoding_problem) {
+        return Some(bytes.to_vec());
+    }
+    let raw = mail.raw_message.get(part.offset_body as usize..part.offset_end as usize)?;
+    match part.content_transfer_encoding().unwrap_or_default().trim().to_ascii_lowercase().as_str() {
+        "base64" => {
+            // RFC 2045 has all other characters ignored.
+            let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);
+            base64_decode(&Vec::from_iter(raw.iter().copied().filter(is_digit)))
+        }
+        "quoted-printable" => quoted_printable_decode(raw),
+        _ => Some(raw.to_vec()),
+    }
+}

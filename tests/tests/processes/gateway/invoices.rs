@@ -1,0 +1,60 @@
+//! An invoice from a shop's program, until the customer has paid it.
+
+use std::fs;
+
+use allod_tests::process::{Engine, World, eventually};
+use data_encoding::BASE64;
+use serde_json::json;
+
+use super::{Shop, refusal, text};
+use crate::{
+    bills::{ACCOUNT, day},
+    insights::{bring_statement, enter, read},
+};
+
+#[test]
+fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
+    let world = World::new(Engine::Sled);
+    let (shop, ana) = (Shop::of(world.home("Cave", "vendor")), world.person("Ana"));
+    let (call, key) = (format!("POST /v1/people/{}/invoices", shop.meets(&ana)), shop.key("till --scope give"));
+    let original = [&b"%PDF-1.4\n"[..], &vec![7; (700 << 10) - 9]].concat();
+    let mut invoice = json!({
+        "number": "2026/0042", "issue_date": day(-2).to_string(), "due_date": day(5).to_string(), "currency": "EUR",
+        "lines": [{ "name": "Fleurie", "quantity": "6", "net_amount": "72.00", "vat_rate": "20" }],
+        "payment_account": ACCOUNT, "original": BASE64.encode(&original),
+    });
+    shop.ok(&key, &call, invoice.clone());
+    assert_eq!(shop.ok(&key, &call, invoice.clone())["told"], json!([]));
+    invoice["note"] = "Changed".into();
+    assert_eq!(shop.refused(&key, &call, invoice.clone()), refusal(409, "node-invoice-exists"));
+    invoice["total_with_vat"] = "72.00".into();
+    assert!(shop.call(&key, &call, invoice).body.contains("is not the sum of the lines"));
+
+    assert!(ana.items("documents").is_empty(), "it counts once she accepts it");
+    assert!(read(&mut enter(&ana), "/").contains("Cave sent you a bill"));
+    ana.does("gifts accept Cave invoice --yes");
+    let bill =
+        eventually("the whole bill", 30, || ana.items("documents --due").pop().filter(|it| it["vat"].is_string()));
+    let values = ["company", "reference", "amount", "vat"].map(|name| text(&bill[name]));
+    assert_eq!(
+        (values.join(" "), &bill["warnings"]),
+        ("Cave 2026/0042 86.40 14.40".to_owned(), &json!(["unknown_account"]))
+    );
+    let (id, saved) = (text(&bill["document"]), world.place().join("saved.pdf"));
+    ana.does(&format!("documents save {id} --to {}", saved.display()));
+    assert!(fs::read(saved).unwrap() == original);
+    assert!(read(&mut enter(&ana), &format!("/documents/{}", &id[8..])).contains("6 × Fleurie"));
+    assert!(read(&mut enter(&ana), "/companies/Cave").contains("Bill from Cave"));
+
+    let credit = json!({
+        "number": "A/7", "issue_date": day(-1).to_string(), "currency": "EUR", "total_with_vat": "-14.40",
+        "preceding_invoice": "2026/0042",
+    });
+    shop.ok(&key, &call, credit);
+    // Only she can say that it is paid.
+    let marks = json!({ "fields": { "paid_by": "me" } });
+    shop.ok(&key, &(call.replace("POST", "PUT").replace("invoices", "records/invoice/2026-0042")), marks);
+    assert_eq!(ana.items("documents --due")[0]["left"], "72.00");
+    bring_statement(&world, &ana, &format!("{};VIR SEPA Cave 2026/0042;-72,00;EUR\n", day(0)));
+    assert_eq!(Vec::from_iter(ana.items("documents").iter().map(|one| text(&one["state"]))), ["paid"]);
+}
