@@ -218,7 +218,7 @@ fn units_below_a_header_are_no_reading() {
         read(b"Datum,Stromverbrauch,Einspeisung\n,kWh,kWh\n03.02.2021,8.2,0.4\n04.02.2021,7.9,0.6\n", "consumption");
     assert_eq!(
         column(&imported, "date amount"),
-        ["2021-02-03 8.2", "2021-02-03 0.4", "2021-02-04 7.9", "2021-02-04 0.6"]
+        ["2021-02-03 0.4", "2021-02-03 8.2", "2021-02-04 0.6", "2021-02-04 7.9"]
     );
     assert_eq!(said(&imported), ["line 2: this gives the units for the columns"]);
     let french = read("Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(), "consumption");

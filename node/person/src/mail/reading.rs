@@ -367,13 +367,13 @@ impl Reading<'_> {
             company.first.clone_from(&company.last);
             company.last_ad = if company.ads > 0 { at.clone() } else { String::new() };
         }
+        let is_new_and_small = mail.uid >= place.newest_from && mail.size <= WORDS_MAX_BYTES;
+        let is_proven = head.company.as_ref().is_some_and(|company| company.proven);
+        let has_words_to_read = head.is_about_money || is_proven && is_new_and_small;
         if let Some(company) = &head.company
             && filed == FilingOutcome::NoReply
             && !known.contains(&head.digest)
-            && let is_new = company.proven
-            && mail.uid >= place.newest_from
-            && mail.size <= WORDS_MAX_BYTES
-            && (mail.may_have_files || (head.is_about_money || is_new) && arrived.after(WORDS_WITHIN) > now)
+            && (mail.may_have_files || has_words_to_read && arrived.after(WORDS_WITHIN) > now)
         {
             let envelope = Envelope { sender: company, arrived, digest: head.digest, subject: &head.subject };
             let (kept, left) = match mail.size as usize > MAIL_MAX_BYTES {
