@@ -75,6 +75,8 @@ pub use rand_core::CryptoRng;
 pub use relationship::{KeySchedule, RelationshipSecret, Role};
 pub use seal::{Aad, Domain, OpenError, Padding, SealedKey, open, seal, seal_behind};
 pub use session::{MessageKind, ReplayWindow, SessionInitiator, SessionKeys};
-pub use vault::{Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError};
+pub use vault::{
+    Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError, passphrase::hash_password,
+};
 pub use xwing::{BadXWing, XWingSecret};
 pub use zeroize::Zeroizing;

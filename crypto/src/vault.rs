@@ -18,7 +18,7 @@
 //! Nothing here touches a file. The caller writes the bytes to disk.
 
 mod file;
-mod passphrase;
+pub(crate) mod passphrase;
 
 use std::{cell::RefCell, collections::VecDeque};
 

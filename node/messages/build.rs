@@ -5,11 +5,12 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 19] = [
+const OF_COMPUTERS: [&str; 24] = [
     "buying",
     "buying.page",
     "collect",
     "corrections",
+    "customer_record",
     "gateway",
     "imports",
     "letters",
@@ -21,10 +22,14 @@ const OF_COMPUTERS: [&str; 19] = [
     "moving",
     "offer_file",
     "payments",
+    "reach",
+    "recipients.shop",
     "review",
     "selling",
     "selling.page",
+    "staff",
     "store",
+    "threads.computer",
 ];
 
 fn main() -> io::Result<()> {

@@ -61,6 +61,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let api = allod_daemon::api(node, hooks, extensions);
     let Routes { router, entries } = shards::router::around(all_routes(), &api, Port::Control);
     let router = allod_app::server::input::enforced(router, &entries);
+    let for_staff = page.clone();
+    allod_company::staff::port::keep_open(api.clone(), Box::new(move || for_staff.for_staff()));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(domain::check::keep_checking(api.clone()));
@@ -80,6 +82,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(markets::ours::keep_up(api.clone()));
     tokio::spawn(allod_company::codes::follow_limits(api.clone()));
     tokio::spawn(allod_daemon::ways::keep_announcing(Arc::clone(api.node())));
+    tokio::spawn(allod_daemon::outside::keep_up(Arc::clone(api.node())));
     tokio::spawn(assistants::summary::sweep(api.clone()));
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
@@ -173,6 +176,14 @@ mod contract {
             "get /v1/agents",
             "post /v1/agents",
             "post /v1/agents/{name}/remove",
+            "get /v1/staff",
+            "post /v1/staff",
+            "post /v1/staff/{name}/remove",
+            "post /v1/staff/check",
+            "get /v1/staff-page",
+            "post /v1/staff-page",
+            "post /v1/staff-page/close",
+            "get /v1/audit",
             "get /v1/keys",
             "post /v1/keys",
             "post /v1/keys/{id}/remove",
@@ -213,6 +224,12 @@ mod contract {
             "get /v1/rules/candidates",
             "get /v1/rules/loans",
             "post /v1/grants/{id}/keep",
+            "get /v1/messages",
+            "get /v1/peers/{name}/messages",
+            "post /v1/peers/{name}/messages",
+            "post /v1/peers/{name}/messages/done",
+            "post /v1/peers/{name}/mute",
+            "post /v1/peers/{name}/unmute",
             "get /v1/breaches",
             "post /v1/breaches",
             "post /v1/breaches/{id}/done",
@@ -278,6 +295,7 @@ mod contract {
             "post /v1/backups",
             "post /v1/backups/stop",
             "post /v1/reachable",
+            "post /v1/reach",
             "post /v1/invitations",
             "get /v1/invitations",
             "delete /v1/invitations",
@@ -304,6 +322,11 @@ mod contract {
             "post /v1/peers/{name}/customer",
             "get /v1/peers/{name}/dealings",
             "post /v1/peers/{name}/read",
+            "post /v1/peers/{name}/passed",
+            "get /v1/peers/{name}/checks",
+            "get /v1/recipients",
+            "post /v1/recipients",
+            "delete /v1/recipients/{name}",
             "get /v1/peers/{name}/terms",
             "post /v1/ask-everybody",
             "get /v1/ask-everybody",
@@ -345,8 +368,6 @@ mod contract {
             "post /v1/letters/{id}/send",
             "post /v1/letters/{id}/steps",
             "get /v1/cancelling/{who}",
-            "get /v1/customer-list",
-            "post /v1/customer-list/link",
             "get /v1/customer-list/record",
             "post /v1/customer-list/record",
             "get /v1/parts",

@@ -34,7 +34,7 @@ use allod_core::{
 use allod_daemon::{
     LISTENING_WITHIN, MakeOpener, Node,
     background::Background,
-    bridge::{Bridge, Listening},
+    bridge::{Announced, Bridge, Listening},
     courier::Couriers,
     driver::{Driver, ThreadExit},
     home_watch::HomeWatch,
@@ -165,7 +165,8 @@ impl Daemon {
         let (network, listen) = start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;
         reserve.refill();
         let clock = Clock::start();
-        let listening = Listening::announcing(announce);
+        let outside = allod_daemon::outside_state::Outside::load(&dir);
+        let listening = Listening::announcing(Announced { typed: announce, forwarded: outside.file().forwarded });
         let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
         let markets = Clients::new(COMPUTER, lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
@@ -195,6 +196,7 @@ impl Daemon {
             settings,
             clock,
             listening,
+            outside,
             network: network.clone(),
             markets,
             couriers,

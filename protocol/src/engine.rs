@@ -85,6 +85,7 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
+        audit::Audit,
         reading::ReadCache,
         reassign,
         usage::{self, Uses},
@@ -155,6 +156,7 @@ struct Live {
     /// This step's news for waiting commands.
     heard: Vec<Heard>,
     uses: Uses,
+    audit: Audit,
     hints: Hints,
     probes: Probes,
     /// Keyed by the outbound id of the dial, and later by that of the hello.
@@ -236,6 +238,7 @@ impl Engine {
             cache: ReadCache::default(),
             heard: Vec::new(),
             uses: Uses::default(),
+            audit: Audit::default(),
             hints: Hints::default(),
             probes: Probes::default(),
             searches: BTreeMap::new(),
@@ -286,6 +289,7 @@ impl Engine {
         let blame = Blame::of(&event, &self.live.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
         let outcome = self.live.on(event, &mut tx).and_then(|()| self.live.follow_up(&mut tx));
+        let outcome = outcome.and_then(|()| Ok(self.live.audit.keep(&mut tx, self.live.is_disk_full)?));
         self.live.heard.clear();
         match outcome {
             Ok(()) => {
@@ -483,7 +487,10 @@ impl Live {
                 Ok(())
             }
             Event::VaultReplaced => Ok(()),
-            Event::Closing => self.write_uses(tx),
+            Event::Closing => {
+                self.audit.write(tx)?;
+                self.write_uses(tx)
+            }
         }
     }
 

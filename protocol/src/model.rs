@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod answer;
+pub mod audit;
 pub mod codec;
 pub mod id;
 pub mod limit;

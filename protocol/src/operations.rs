@@ -1,5 +1,6 @@
 //! Operations that span several layers: imports, restores, answers to rights requests, and read-only views.
 
+pub mod checks;
 pub mod customer_list;
 pub mod dealings;
 pub mod fulfil;

@@ -23,7 +23,7 @@ use crate::{
         id::RelationshipId,
         limits::EXPORT_PAGE_MAX_BYTES,
         market::ComputedAnswer,
-        path::{FieldName, FieldPath, Kind, RecordId, RecordPath},
+        path::{FieldName, FieldPath, Kind, ONLY_FOR, RecordId, RecordPath},
         refusal::Refusal,
         suggest,
         time::Timestamp,
@@ -424,6 +424,11 @@ pub(crate) fn covered(
     after: Option<&RecordPath>,
     limit: usize,
 ) -> StepResult<Vec<RecordRow>> {
+    if kind.as_str() == ONLY_FOR {
+        let Some(peer) = peer.filter(|_| after.is_none() && limit > 0) else { return Ok(Vec::new()) };
+        let id = RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");
+        return Ok(Vec::from_iter(row_of(tx, &RecordPath { kind: kind.clone(), id })?));
+    }
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
     }

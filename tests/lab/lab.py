@@ -139,6 +139,7 @@ class Home(Node):
             f"203.0.113.{n}",
             f"192.168.{n}.2",
         )
+        self.router = router
         sh(
             f"""ip netns add {router}; ip netns add {self.space}; R="ip -n {router}"; H="ip -n {self.space}"
             ip link add p{n} type veth peer name wan netns {router}; ip link set p{n} master br0 up; $R link add lan type veth peer name eth0 netns {self.space}

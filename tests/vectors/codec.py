@@ -381,6 +381,7 @@ BODIES = {
     32: Struct(offer=ID),
     33: Struct(offer=ID, stands=Bool()),
     34: Enum(Marked=None, State=None, TakeBack=Struct(grant=ID)),
+    35: Struct(),
 }
 
 
@@ -581,6 +582,20 @@ def _is_box_list(boxes):
 
 Extra = collections.namedtuple("Extra", "on type within_limits")
 EXTRA = Tuple(U16, OPEN)
+def _is_recipient_name(name):
+    return name != "" and _fits(name, 64) and not any(ord(c) < 32 or 127 <= ord(c) < 160 for c in name)
+
+
+def _are_recipients(named):
+    def fits(one):
+        site, places = one["site"], one["selectors"]
+        return (_is_recipient_name(one["name"]) and 1 <= len(site) <= 253
+                and all(c in "abcdefghijklmnopqrstuvwxyz0123456789-." for c in site)
+                and 1 <= len(places) <= 32 and all(a < b for a, b in zip(places, places[1:])))
+    names = [one["name"].encode() for one in named]
+    return 1 <= len(named) <= 8 and all(a < b for a, b in zip(names, names[1:])) and all(map(fits, named))
+
+
 EXTRAS = {
     1: Extra((1, 21), SPEAKS, _is_speaks),
     3: Extra((1, 2), Struct(domain=STRING, key=HASH, until=U64, signature=OPEN), _is_domain_proof),
@@ -597,6 +612,8 @@ EXTRAS = {
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
     23: Extra((1, 2), Many(Struct(market=STRING, name=ID)), _is_box_list),
+    25: Extra((5, 7), Many(Struct(name=STRING, site=STRING, selectors=Many(U16))), _are_recipients),
+    27: Extra((14,), STRING, _is_recipient_name),
 }
 
 

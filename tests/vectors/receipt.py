@@ -61,6 +61,10 @@ def check(receipt):
     shown += [("purpose", one["@id"].removeprefix("dpv:")) for one in process["dpv:hasPurpose"]] + [("mode", process["mode"])]
     shown += [(end, process[end]["@value"][:19]) for end in ("from", "until") if end in process]
     shown += [("selector", one["dct:identifier"]) for one in process["dpv:hasPersonalData"]]
+    lent = [one["dct:identifier"] for one in process["dpv:hasPersonalData"]]
+    for other in process["dpv:hasRecipient"][1:]:
+        places = ",".join(str(lent.index(one["dct:identifier"])) for one in other["dpv:hasPersonalData"])
+        shown.append(("recipient", f"{other['domain']} {places} {other['dpv:hasName']}"))
     signed = []
     for word, value in (line.split(" ", 1) for line in loans[keys[0]].split("\n")):
         if word in ("from", "until"):

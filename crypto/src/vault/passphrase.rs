@@ -46,6 +46,14 @@ impl Cost {
     }
 }
 
+/// Hashes the password of a login. `None` if the memory cannot be allocated.
+///
+/// Stored hashes do not name their cost, so it is fixed here even if that of vaults changes.
+#[must_use]
+pub fn hash_password(password: &[u8], salt: &[u8; 32]) -> Option<[u8; 32]> {
+    Cost { memory_kib: 64 * 1024, passes: 3, lanes: 1 }.stretch(password, salt).map(|key| *key.expose())
+}
+
 /// The key that was derived from the passphrase. It is kept while the vault is open.
 pub(super) struct PassphraseKey {
     pub(super) cost: Cost,

@@ -10,7 +10,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, TermsChoiceJson, Time, Word, to_texts,
+    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, RecipientJson, TermsChoiceJson, Time, Word, to_texts,
     word::AskDirectionSchema,
 };
 
@@ -117,6 +117,8 @@ json_structs! {
         grant?: Option<String>,
         /// A second grant, which has the computed answers.
         answers_grant?: Option<String>,
+        /// Who else would get some of it.
+        recipients?: Vec<RecipientJson>,
     }
 
     /// A selector that is asked for.

@@ -1,18 +1,10 @@
-//! A company's contacts, and their links to its customers.
+//! The links between a company's records and its customers.
 
 use allod_protocol::operations::customer_list::Standing;
-use serde_json::Value;
 
-use crate::{Items, Listing, Word};
+use crate::Word;
 
 operations! {
-    /// A company's contacts by name: those that are not linked to a customer, or those that are.
-    GET "/v1/customer-list" ShowCustomerList {
-        linked: bool,
-        limit: Option<usize>,
-        after: Option<String>,
-    } -> CustomerListJson;
-
     /// How one record of any kind stands to the customers. One that does not exist is `unlinked`.
     GET "/v1/customer-list/record" ShowRecordLink(record: String) -> RecordLinkJson;
 
@@ -22,9 +14,6 @@ operations! {
         /// A customer number, an account, a name that the company typed, or a `c-` id.
         customer: String,
     ) -> LinkedJson;
-
-    /// Links each record that is about nobody, and whose `customer_number` is that of exactly one customer.
-    POST "/v1/customer-list/link" LinkByNumber -> LinkedJson;
 }
 
 states! {
@@ -60,30 +49,6 @@ impl From<Standing> for RecordLinkJson {
         let (person, who) = customer.unzip();
         Self { state: state.into(), person, who }
     }
-}
-
-json_structs! {
-    /// A contact of the customer list.
-    pub struct ListedRowJson {
-        record: String,
-        /// `value` and `type` by field name, without files.
-        fields: Value as Object,
-        #[serde(flatten)]
-        link: RecordLinkJson,
-    }
-
-    /// A page of the customer list.
-    pub struct CustomerListJson {
-        /// How many contacts are linked in the whole list.
-        linked: u64,
-        unlinked: u64,
-        #[serde(flatten)]
-        page: Items<ListedRowJson>,
-    }
-}
-
-impl Listing for CustomerListJson {
-    type Item = ListedRowJson;
 }
 
 json_structs! {

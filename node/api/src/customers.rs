@@ -12,8 +12,8 @@ use allod_protocol::{
 use crate::{DoneJson, Items, Listing, Time, Word};
 
 operations! {
-    /// Makes a CSV file of the customers that fit. It is recorded durably before the answer, and each customer whose
-    /// values it holds is told. If it leaves a shard out, the name that it gets by default says so.
+    /// Makes a CSV file of the customers that fit and have connected. It is recorded durably before the answer, and
+    /// each customer whose values it holds is told. If it leaves a shard out, its default name says so.
     #[serde(transparent)]
     POST "/v1/downloads" DownloadCustomers(body: DownloadRequest) -> CustomerFileJson;
 
@@ -28,13 +28,15 @@ operations! {
     /// that is missing now.
     POST "/v1/downloads/{id}/gone" ForgetDownload[id] -> DoneJson;
 
-    /// The customers, those who did something last first. With a purpose, only those who lend for it are listed, with
-    /// their values and five of each column. Each of these counts as a use.
+    /// The customers: first those who have connected, by what they did last, and then the company's other contacts, by
+    /// name within each shard. With a purpose, only those who lend for it are listed, with their values and five of
+    /// each column. Each of these counts as a use.
     GET "/v1/customers" ListCustomers {
         purpose: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-        /// Parts of a name or a customer number. With a purpose, also whole words of lent values.
+        /// Parts of a name or a customer number, or beginnings of words in the company's own contact record. With a
+        /// purpose, also whole words of lent values.
         search: Option<String>,
     } -> CustomerTableJson;
 
@@ -74,8 +76,8 @@ json_structs! {
     /// Who a customer is.
     #[derive(Clone)]
     pub struct CustomerNameJson {
-        /// The whole id of the relationship.
-        person: String,
+        /// The whole id of the relationship. It is absent for a customer who has never connected.
+        person?: String,
         name: String,
         /// The customer chose the name, and the company has typed none. A customer number does not check a name.
         self_named: bool,
@@ -86,13 +88,26 @@ json_structs! {
     /// One row of the table of customers.
     pub struct ListedCustomerJson {
         who: CustomerNameJson,
-        /// `paired`, `frozen`, `closed` or `restored`.
-        state: Word<PeerState> as String,
-        since: Time,
+        /// Whether they have connected, and not left.
+        connected: bool,
+        /// `paired`, `frozen`, `closed` or `restored`, for one who has ever connected.
+        state: Option<Word<PeerState>> as Option<String>,
+        since: Option<Time>,
+        /// The company's own contact record about them.
+        contact?: Option<OwnContactJson>,
+        /// Their shard, if the company has several.
+        shard?: Option<u8>,
         /// What may be read now. With a purpose, only what is lent for it.
         lent: Vec<ListedLoanJson>,
         /// What the customer did last.
         last: Option<DeedJson>,
+    }
+
+    /// A company's own record of a customer. Nothing that the customer lends is ever in it.
+    pub struct OwnContactJson {
+        record: String,
+        /// `value` and `type` of its number, names, email, phone and address, by field name.
+        fields: serde_json::Value as Object,
     }
 
     /// One loan of a customer.
@@ -152,6 +167,8 @@ json_structs! {
         next?: Option<String>,
         /// How many customers fit, on all pages.
         found: usize,
+        /// How many of them have never connected.
+        unconnected: usize,
         /// All purposes that any customer lends for.
         purposes: Vec<String>,
     }
@@ -166,9 +183,11 @@ json_structs! {
     pub struct CustomerOrderJson {
         /// How many of its customers fit.
         found: usize,
+        /// How many of them have never connected.
+        unconnected: usize,
         /// All purposes that any of its customers lends for.
         purposes: Vec<String>,
-        /// When the customer of each wanted row did something last, in milliseconds since 1970.
+        /// When the customer of each wanted row did something last, in milliseconds since 1970, or else 0.
         changed: Vec<u64>,
     }
 

@@ -6,9 +6,9 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
-    AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, OpenRightJson, OwnOfferJson, PairingJson,
-    PairingState, QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson, Word,
-    to_texts,
+    AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, MessageJson, MessagesJson,
+    OpenRightJson, OwnOfferJson, PairingJson, PairingState, QuoteRequest, Raw, RightPartRequest, Routing::*,
+    SellingSubject::*, Time, WaitingForJson, Word, to_texts,
 };
 
 operations! {
@@ -97,6 +97,16 @@ operations! {
         reason: String,
     } -> GivenJson, routing = Customer;
 
+    /// What a person's running loans for the key's purposes allow a recipient to get. The person is told that it was
+    /// handed over, and that is durable before the answer. If there is nothing, the call gets 403.
+    POST "/v1/people/{person}/passed" GatewayPassed[person](
+        /// The recipient's name, as the loans have it.
+        to: String,
+    ) {
+        /// A few words that the person reads.
+        reason: String,
+    } -> PassedJson, routing = Customer;
+
     /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and tells nobody. With
     /// `everybody` as the person it writes a record such as a price list. That makes no new gift, but each
     /// customer with a standing gift of that kind gets it.
@@ -111,6 +121,14 @@ operations! {
     #[serde(transparent)]
     POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](body: allod_formats::invoice::Invoice)
         -> GivenJson, routing = Customer;
+
+    /// The messages between the company and a person, newest first. The feed lists a person who has written.
+    GET "/v1/people/{person}/messages" GatewayListMessages[person] { limit: Option<usize>, after: Option<String> }
+        -> MessagesJson, routing = Customer;
+
+    /// Sends plain text to one person. Each call that succeeds sends another. Advertising needs their separate yes.
+    POST "/v1/people/{person}/messages" GatewaySendMessage[person](#[schema(max_length = 2048)] text: String)
+        -> MessageJson, routing = Customer;
 
     /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is
     /// left out.
@@ -233,6 +251,17 @@ json_structs! {
         /// A copy must hold nothing else.
         lent: Vec<LentRecordJson>,
         /// Present if values were left out, because the person lends more than 16 MiB.
+        cut?: bool,
+        /// With `read:AgeVerification`: the company's own checks of this person, newest first. Whatever `lent` says
+        /// about an age is the person's word.
+        checked?: Option<Vec<AgeCheckJson>>,
+    }
+
+    /// What is handed to a recipient.
+    #[schema(as = Passed)]
+    pub struct PassedJson {
+        lent: Vec<LentRecordJson>,
+        /// Present if values were left out, because there are more than 16 MiB.
         cut?: bool,
     }
 

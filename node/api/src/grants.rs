@@ -9,7 +9,7 @@ use allod_protocol::{
     },
 };
 
-use crate::{EntryJson, FieldJson, Items, Time, ToldJson, Word, told, word::DirectionSchema};
+use crate::{EntryJson, FieldJson, Items, RecipientJson, Time, ToldJson, Word, told, word::DirectionSchema};
 
 operations! {
     /// Lends without being asked.
@@ -119,6 +119,8 @@ json_structs! {
         last_delivery: Option<Time>,
         last_use: Option<Time>,
         uses: u64,
+        /// Those to whom the holder may hand some of it.
+        recipients?: Vec<RecipientJson>,
     }
 }
 
@@ -165,6 +167,8 @@ json_structs! {
         kept: bool,
         /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
         downloaded?: bool,
+        /// The reader handed it to the recipient of this name.
+        passed_to?: Option<String>,
         unusual?: Option<UnusualJson>,
     }
 
@@ -217,6 +221,8 @@ json_structs! {
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
         downloaded?: bool,
+        /// Those who were allowed to get any of it. Taking back does not reach them.
+        recipients?: Vec<RecipientJson>,
     }
 }
 

@@ -28,6 +28,7 @@ mod bills;
 mod breaches;
 mod buying;
 mod call;
+mod checks;
 mod codes;
 mod collect;
 mod companies;
@@ -53,6 +54,8 @@ mod node;
 mod pairing;
 mod payments;
 mod peers;
+mod reach;
+mod recipients;
 mod records;
 mod reply;
 mod review;
@@ -60,18 +63,21 @@ mod rights;
 mod route;
 mod rules;
 mod selling;
+mod staff;
 mod terms;
 mod text;
 pub mod things;
+mod threads;
 mod time;
 mod today;
 mod url;
 
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
-    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, codes::*, collect::*,
-    companies::*, corrections::*, customer_list::*, customers::*, devices::*, domain::*, error::*, field::*, files::*,
-    gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*,
-    mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*,
-    route::*, rules::*, selling::*, terms::*, text::*, time::*, today::*, url::*, word::*,
+    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, checks::*, codes::*,
+    collect::*, companies::*, corrections::*, customer_list::*, customers::*, devices::*, domain::*, error::*,
+    field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*,
+    markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
+    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*, text::*,
+    threads::*, time::*, today::*, url::*, word::*,
 };

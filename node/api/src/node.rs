@@ -3,7 +3,7 @@
 use allod_protocol::{model::limit::Limit, step::command::NodeKind};
 use serde_json::{Map, Value};
 
-use crate::{Items, ProblemJson, Raw, Secret, Time, Word};
+use crate::{Items, OutsideJson, ProblemJson, Raw, Secret, Time, Word};
 
 operations! {
     /// This document.
@@ -120,8 +120,10 @@ json_structs! {
         /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
         reachable: bool,
         /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address,
-        /// which nobody has tried, and the second a market that answered within half a minute.
+        /// which may not lead here, and the second a market that answered within half a minute.
         reach: Word<NodeReach> as String,
+        /// For a company: whether a customer has really reached it from there, and what its router does.
+        outside?: Option<OutsideJson>,
         /// Absent while the vault is sealed, as all counts are.
         peers?: Option<PeerCounts>,
         records?: Option<u64>,

@@ -231,6 +231,8 @@ json_structs! {
         proposals: Vec<ProposalJson> = convert_all(all.proposals),
         /// On a company's node: the fields of each of the 20 records about this customer that changed last.
         records: Vec<Vec<FieldJson>> = all.records.into_iter().map(convert_all).collect(),
+        /// On a company's node: the fields of its contact record about this customer.
+        contact?: Vec<FieldJson> = convert_all(all.contact),
         /// How many records are about this customer. Counting stops at 1,000.
         record_count: u64,
         /// The systems for which the confirmation of a purge waits.

@@ -6,13 +6,14 @@ use allod_protocol::{
     sharing::api_keys::ApiKey,
 };
 
-use crate::{Time, to_texts};
+use crate::{LoginJson, Time, to_texts};
 
 operations! {
     /// What waits for the review, on any shard.
     GET "/v1/review" ShowReview -> ReviewJson;
 
-    /// Turns a key or a code on again, by the beginning of its id. With `systems`, says that their list is complete.
+    /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says that their list is
+    /// complete.
     POST "/v1/review/{id}/approve" ApproveReview[id] -> ReviewJson;
 }
 
@@ -24,6 +25,8 @@ json_structs! {
         systems: Option<Vec<String>>,
         /// The gateway's keys that are off.
         keys: Vec<ReviewKeyJson>,
+        /// The logins that are off.
+        logins?: Vec<LoginJson>,
         /// The counter codes that are off.
         codes: Vec<ReviewCodeJson>,
     }
@@ -32,7 +35,7 @@ json_structs! {
 impl ReviewJson {
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.systems.is_none() && self.keys.is_empty() && self.codes.is_empty()
+        self.systems.is_none() && self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty()
     }
 
     /// Adds what waits on other shards.
@@ -41,6 +44,8 @@ impl ReviewJson {
         for (_, mut theirs) in shards {
             theirs.keys.retain(|key| !self.keys.contains(key));
             theirs.codes.retain(|code| !self.codes.contains(code));
+            theirs.logins.retain(|login| !self.logins.contains(login));
+            self.logins.extend(theirs.logins);
             self.systems = self.systems.or(theirs.systems);
             self.keys.extend(theirs.keys);
             self.codes.extend(theirs.codes);

@@ -14,6 +14,7 @@ pub mod books;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod computed;
+pub mod customer_numbers;
 pub mod devices;
 pub mod domain;
 pub mod events;
@@ -36,6 +37,7 @@ mod rules;
 mod search;
 pub mod shards;
 pub mod terms;
+pub mod threads;
 mod today;
 
 use self::server::Routes;
@@ -63,6 +65,7 @@ pub fn routes() -> Routes {
         rights::routes::routes(),
         rules::routes(),
         terms::routes::routes(),
+        threads::routes(),
         today::routes(),
         #[cfg(not(target_arch = "wasm32"))]
         Routes::from([files::routes::routes(), imports::routes::routes(), rights::answers::routes(), search::routes()]),

@@ -7,15 +7,18 @@ use allod_api::{
 use allod_core::domain_file::key_text;
 use allod_protocol::{
     model::{address::any_is_open_to_all, time::Timestamp},
-    operations::view::{self, AllUntold},
-    peer::{
-        domain::Standing,
-        naming::{SetAccount, SetCustomer},
+    operations::{
+        customer_list::Label,
+        view::{self, AllUntold},
     },
+    peer::domain::Standing,
     step::command::{self, Direction, GrantView, PeerState, PeerView},
 };
 
-use crate::server::{Api, Reply, Routes};
+use crate::{
+    customer_numbers::renumber,
+    server::{Api, Reply, Routes},
+};
 
 pub fn routes() -> Routes {
     routes!(
@@ -94,12 +97,12 @@ pub(crate) async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJso
 }
 
 async fn peer_account(api: Api, SetPeerAccount { name, account }: SetPeerAccount) -> Reply<PeerJson> {
-    let id = api.output(SetAccount { peer: name, account }).await?;
+    let id = renumber(&api, name, Label::Account(account)).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 
 async fn peer_customer(api: Api, SetPeerCustomer { name, customer }: SetPeerCustomer) -> Reply<PeerJson> {
-    let id = api.output(SetCustomer { peer: name, customer }).await?;
+    let id = renumber(&api, name, Label::Customer(customer)).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 

@@ -17,11 +17,11 @@ pub mod rows;
 mod rules;
 
 use std::{
-    convert::Infallible,
     path::{Path, PathBuf},
     sync::{Arc, Mutex},
 };
 
+use allod_api::LOGIN_HEADER;
 use allod_core::{
     backup::About,
     event_buffer::EventBuffer,
@@ -29,12 +29,16 @@ use allod_core::{
     kind::KindWord,
     limits::PAGE_MAX,
     market::clients::Clients,
-    system::{System, locked, until_reached},
+    system::{System, locked, typed, until_reached},
 };
 use allod_protocol::{
-    model::{refusal::Code, time::Timestamp},
+    model::{
+        audit::{Actor, LoginId},
+        refusal::{Code, Refusal},
+        time::Timestamp,
+    },
     peer::platform::Platform,
-    step::command::{Answer, Command, Listing, Page},
+    step::command::{Answer, AnyCommand, Command, Listing, Page},
 };
 use axum::{
     extract::FromRequestParts,
@@ -84,16 +88,24 @@ pub struct Host {
 pub struct Api {
     pub(crate) host: Arc<Host>,
     kept: Arc<Mutex<Extensions>>,
+    /// The employee or the key whose request it serves.
+    actor: Option<Actor>,
 }
 
 impl Api {
     pub fn new(host: Host) -> Self {
-        Self { host: Arc::new(host), kept: Arc::default() }
+        Self { host: Arc::new(host), kept: Arc::default(), actor: None }
     }
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        self.system().run(command).await
+        let command = self.actor.iter().cloned().fold(command.erase(), AnyCommand::by);
+        typed(self.system().run_erased(command).await?)
+    }
+
+    /// The id of the login whose request this is.
+    pub fn login(&self) -> Option<String> {
+        Some(self.actor.as_ref()?.login_id()?.long())
     }
 
     /// Runs a command, and returns only its output.
@@ -186,10 +198,17 @@ impl Api {
 }
 
 impl FromRequestParts<Self> for Api {
-    type Rejection = Infallible;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(_: &mut Parts, api: &Self) -> Result<Self, Infallible> {
-        Ok(api.clone())
+    /// The gateway puts the actor among the extensions of each call, so a program's header never counts.
+    async fn from_request_parts(parts: &mut Parts, api: &Self) -> Result<Self, ApiError> {
+        let actor = match (parts.extensions.get::<Actor>(), parts.headers.get(LOGIN_HEADER)) {
+            (None, Some(id)) => {
+                Some(Actor::login(id.to_str().ok().and_then(LoginId::whole).ok_or(Refusal::LoginRefused {})?))
+            }
+            (actor, _) => actor.cloned(),
+        };
+        Ok(Self { actor, ..api.clone() })
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use allod_api::{Call, Items, ProposalJson, RequestJson, Url};
+use allod_api::{AuditJson, Call, Items, ProposalJson, RequestJson, Url};
 use allod_client::{Client, ClientError, IMPORT_DEADLINE, Pending, Typed, shards::Missing};
 use allod_core::failure::Failure;
 use allod_protocol::step::command::Page;
@@ -181,6 +181,12 @@ impl Positions {
 
     pub fn written(&self) -> String {
         Vec::from_iter(self.0.iter().map(|(shard, at)| format!("{shard}:{at}"))).join(",")
+    }
+}
+
+impl Listed for AuditJson {
+    fn id(&self) -> &str {
+        &self.line
     }
 }
 

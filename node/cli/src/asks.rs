@@ -163,6 +163,7 @@ fn properties(ask: &AskJson) -> Row {
         "column-direction" => term("ask-direction", &ask.direction),
         "column-selectors" => selectors(ask),
         "column-purpose" => purpose_name(&ask.purpose),
+        "recipients-column" => crate::recipients::names(&ask.recipients),
         "column-reason" => ask.reason,
         "column-benefit" => ask.benefit,
         "column-mode" => term("mode", &ask.mode),
@@ -179,6 +180,7 @@ async fn show(session: &Session, id: &str) -> Done {
     let ask = &detail.ask;
     print_properties(&properties(ask))?;
     print_lines(choice_lines(&ask.ask, &ask.peer, detail.under.as_ref()))?;
+    print_lines(crate::recipients::asked(ask))?;
     note_flags(&detail.flags);
     let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
@@ -233,7 +235,7 @@ fn is_ours_to_answer(ask: &AskJson) -> bool {
 /// Whether the selector names one field. A field can be lent only if it has a value, but a column can be lent while
 /// empty.
 fn is_field(selector: &str) -> bool {
-    !selector.contains("/*/")
+    !allod_messages::things::is_column(selector)
 }
 
 /// Returns the selector under which a value would be lent.
@@ -322,6 +324,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
     }
     if consent.has_reader() {
+        note_lines(crate::recipients::asked(&detail.ask));
         note_flags(&detail.flags);
     }
     let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent.is_asked()).await?;
@@ -340,8 +343,12 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if let Some(first) = missing.first() {
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_chosen(selector));
-        let message =
-            msg!("cli-ask-no-value", ask = &ask.ask, missing = missing.join(", "), path = *first, lent = only(&lent));
+        let mut path = (*first).to_owned();
+        if allod_messages::things::is_only_for(first) {
+            path = allod_messages::things::filled_in_at(first, &session.call(ShowPeer::new(&peer)).await?.id);
+        }
+        let missing = missing.iter().map(|one| if one == first { path.as_str() } else { *one }).join(", ");
+        let message = msg!("cli-ask-no-value", ask = &ask.ask, missing, path, lent = only(&lent));
         return Err(CliError::failed(Code::NotFound, message));
     }
     if consent.has_reader() {

@@ -7,9 +7,12 @@ use std::{
 
 use allod_api::{
     CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest, ForgetDownload,
-    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, WrittenFileJson,
+    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord, WrittenFileJson,
 };
-use allod_messages::{customers::labels, plain, things};
+use allod_messages::{
+    customers::{labels, recorded_name},
+    plain, things,
+};
 use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -104,16 +107,18 @@ fn row(one: &ListedCustomerJson) -> Row {
             None => values,
         }
     };
-    let lends = if one.state == PeerState::Closed {
+    let lends = if one.state.is(PeerState::Closed) {
         translate("customers-closed")
     } else {
         one.lent.iter().map(loan).join("; ")
     };
     row! {
         "customers-column-id" => short_form(&one.who.person),
-        "customers-column-name" => name(&one.who),
+        "customers-column-name" => recorded_name(one).unwrap_or_else(|| name(&one.who)),
         "customers-column-number" => one.who.customer,
+        "customers-column-connected" => translate(if one.connected { "page-yes" } else { "page-no" }),
         "customers-column-since" => utc_day(&one.since),
+        "customers-column-record" => one.contact.as_ref().map(|contact| &contact.record),
         "customers-column-lends" => lends,
     }
 }

@@ -198,6 +198,7 @@ fn long_row(grant: &GrantJson) -> Row {
         "column-until" => end_time(&grant.until),
         "column-state" => state(grant),
         "column-purge" => copy(grant),
+        "recipients-column" => crate::recipients::names(&grant.recipients),
         "column-last-delivery" => grant.last_delivery,
         "column-last-use" => grant.last_use,
     }
@@ -304,6 +305,9 @@ async fn show(session: &Session, id: &str) -> Done {
         "column-uses" => uses(&grant.direction, grant.uses, used.iter().any(|report| report.kept)),
         "column-agreement" => grant.agreement,
     })?;
+    if !grant.is_held() {
+        crate::recipients::reached(&grant.peer, &grant.recipients).iter().try_for_each(|line| print(line))?;
+    }
     if !entries.is_empty() {
         print("")?;
         print_table(&entries, log::row)?;
@@ -318,7 +322,15 @@ async fn show(session: &Session, id: &str) -> Done {
 /// Adds up the reports: how often each field was read, and when last.
 fn used_table(reports: &[UsedJson]) -> Table {
     fn key(report: &UsedJson) -> impl PartialEq {
-        (&report.peer, &report.direction, &report.path, &report.reason, report.kept, report.downloaded)
+        (
+            &report.peer,
+            &report.direction,
+            &report.path,
+            &report.reason,
+            report.kept,
+            report.downloaded,
+            &report.passed_to,
+        )
     }
     let mut read: Vec<(&UsedJson, u64)> = Vec::new();
     for report in reports {
@@ -332,6 +344,9 @@ fn used_table(reports: &[UsedJson]) -> Table {
         let mut times = uses(&last.direction, count, last.kept);
         if last.downloaded {
             times = translate(msg!("used-downloaded", count));
+        }
+        if let Some(name) = &last.passed_to {
+            times = translate(msg!("recipients-used", name, count));
         }
         if let Some(reason) = &last.reason {
             times = format!("{times} ({reason})");

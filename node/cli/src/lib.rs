@@ -46,7 +46,6 @@ mod buying;
 mod codes;
 mod collect;
 mod companies;
-mod customer_list;
 mod customers;
 mod daily_backups;
 pub mod demo;
@@ -69,15 +68,19 @@ pub mod node;
 mod pairing;
 mod payments;
 mod peers;
+mod reach;
+mod recipients;
 mod records;
 mod relationships;
 mod review;
 mod rights;
 mod rules;
 mod selling;
+mod staff;
 mod store;
 pub mod terminal;
 mod terms;
+mod threads;
 
 pub use self::assistants::mcp::serve as serve_mcp;
 use self::terminal::{Session, error::Done, notes::Notes};
@@ -117,8 +120,8 @@ features! {
     imports,
     collect,
     mail,
-    customer_list,
     pairing,
+    reach,
     codes,
     peers,
     relationships,
@@ -129,9 +132,11 @@ features! {
     gifts,
     companies,
     customers,
+    recipients,
     selling,
     rules,
     breaches,
+    threads,
     terms,
     buying,
     rights,
@@ -139,6 +144,7 @@ features! {
     mirror,
     store,
     gateway,
+    staff,
     log,
     events,
     backup,

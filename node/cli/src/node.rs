@@ -5,8 +5,8 @@ mod open;
 use std::{path::PathBuf, time::Duration};
 
 use allod_api::{
-    CheckJson, DoctorJson, ListPeers, Lock, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus, StatusJson,
-    Stop, StoppedJson, Unlock, VaultJson, VaultState,
+    CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus,
+    StatusJson, Stop, StoppedJson, Unlock, VaultJson, VaultState,
 };
 use allod_client::ClientError;
 use allod_core::computer::blocking;
@@ -193,6 +193,7 @@ async fn status(session: &Session, _: NoArgs) -> Done {
     if !problem.is_empty() {
         say(msg!("status-problem", problem))?;
     }
+    crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)?;
     // A locked node cannot count, and those lines stay empty.
     let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
         let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));

@@ -34,6 +34,9 @@ pub fn show(waiting: &ReviewJson) -> Done {
         say_with_try(msg!("review-systems", id = SYSTEMS, count = systems.len(), systems = systems.join(", ")))?;
     }
     show_keys(waiting)?;
+    for login in &waiting.logins {
+        say_with_try(msg!("review-login", id = &login.login, name = &login.name))?;
+    }
     show_codes(waiting)
 }
 

@@ -18,6 +18,8 @@ pub mod letters;
 pub mod shards;
 #[cfg(not(target_arch = "wasm32"))]
 mod socket;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod staff;
 
 use std::{
     collections::VecDeque,
@@ -27,8 +29,8 @@ use std::{
 };
 
 use allod_api::{
-    Call, ErrorBody, ErrorJson, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url,
-    Watch,
+    Call, ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw,
+    Request as _, Url, Watch,
 };
 use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
 use allod_messages::{Lang, failure::error_json};
@@ -135,6 +137,8 @@ pub struct Client {
     /// The language in which values are typed.
     lang: Lang,
     scope: shards::Scope,
+    /// The id of the login for which it calls.
+    login: Option<String>,
 }
 
 impl Client {
@@ -156,6 +160,7 @@ impl Client {
             from_file: false,
             lang: Lang::English,
             scope: shards::Scope::default(),
+            login: None,
         }
     }
 
@@ -184,6 +189,12 @@ impl Client {
     #[must_use]
     pub fn speaking(self, lang: Lang) -> Self {
         Self { lang, ..self }
+    }
+
+    /// The same client, whose requests are those of the employee with this login.
+    #[must_use]
+    pub fn acting_for(self, login: Option<String>) -> Self {
+        Self { login, ..self }
     }
 
     /// Sends a request, and reads its answer.
@@ -253,6 +264,9 @@ impl Client {
         let mut builder = self.scope.name_in(builder).uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(PASSPHRASE_HEADER, passphrase.as_str());
+        }
+        if let Some(login) = &self.login {
+            builder = builder.header(LOGIN_HEADER, login);
         }
         if self.from_file {
             builder = builder.header(PASSPHRASE_FILE_HEADER, "true");

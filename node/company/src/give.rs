@@ -1,6 +1,6 @@
 //! The routes with which a company writes an invoice or another record about a customer, and gives it for good.
 
-use allod_api::{GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, told};
+use allod_api::{CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, told};
 use allod_app::{
     records::routes::{language_of, written},
     server::{
@@ -15,7 +15,7 @@ use allod_formats::{
 };
 use allod_messages::Lang;
 use allod_protocol::{
-    model::{path::Path, schema::Schema, value::Type},
+    model::{path::Path, refusal::Refusal, schema::Schema, value::Type},
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use axum::http::HeaderMap;
@@ -76,6 +76,12 @@ pub async fn give(
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;
         let schema = Schema::of(&record.kind).and_then(|schema| schema.type_of(&path.field));
+        // Other kinds read any JSON as the type of their schema, which would let a whole proof pass for a text.
+        let is_strict =
+            schema.is_some_and(|of| if of == Type::Boolean { value.is_boolean() } else { value.is_string() });
+        if record.kind.as_str() == CHECK_KIND && !is_strict {
+            return Err(Refusal::BadCheck {}.into());
+        }
         let (own, text, lang) = match value {
             Value::Null => return Err(bad_parameter(&name, "is null, and what was given can't be removed")),
             Value::String(text) => (None, text, lang),

@@ -13,9 +13,11 @@ mod gateway_errors;
 mod give;
 pub mod mirror;
 mod own_domain;
+mod recipients;
 pub mod review;
 pub mod selling;
 pub mod shards;
+pub mod staff;
 
 use allod_app::server::Routes;
 
@@ -32,7 +34,9 @@ pub fn routes() -> Routes {
         give::routes(),
         mirror::routes::routes(),
         own_domain::routes(),
+        recipients::routes(),
         review::routes(),
         selling::routes::routes(),
+        staff::routes(),
     ])
 }

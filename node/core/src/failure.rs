@@ -48,6 +48,10 @@ allod_protocol::refusals! {
     OwnPortTaken { port: Number } = "node-own-port-taken", Conflict;
     BadAnnounce { address: Text } = "node-bad-announce", Usage;
     TooManyAnnounced { most: Number } = "node-too-many-announced", Usage;
+    /// What was typed is no host name or IP address on the internet.
+    NoPublicAddress { address: Text } = "node-no-public-address", Usage;
+    /// `why` is a word of `RouterState`.
+    NotForwarded { why: Text } = "node-not-forwarded", Conflict;
     NetworkFailed { why: Text } = "node-network-failed", Failed;
 
     // The vault.
@@ -170,6 +174,9 @@ allod_protocol::refusals! {
     GatewayNeedsTls { address: Text } = "node-gateway-needs-tls", Usage;
     /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work together.
     GatewayTls { path: Text, fault: Text } = "node-gateway-tls", Usage;
+    /// The address for employees is not `HOST:PORT`, names no single address, or is not loopback behind a proxy.
+    StaffAddress { address: Text } = "staff-bad-address", Usage;
+    StaffPort { address: Text, why: Text } = "staff-port", Conflict;
     GatewayNoRoute { path: Text } = "node-gateway-no-route", NotFound;
     /// The node is locked, busy or stopping. `cause` is the id of that refusal.
     GatewayAway { cause: Text } = "node-gateway-away", Unreachable;

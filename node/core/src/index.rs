@@ -9,6 +9,7 @@
 
 mod books;
 mod budget;
+mod customers;
 mod encoding;
 pub mod links;
 #[cfg(not(target_arch = "wasm32"))]

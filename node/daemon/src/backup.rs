@@ -24,6 +24,9 @@ pub fn routes() -> Routes {
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let permit = schedule::permit(&api)?;
+    if api.is_company() {
+        api.run(allod_protocol::sharing::audit::Exported).await?;
+    }
     let made = api.node().backup().await?;
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),

@@ -6,6 +6,7 @@
 
 use std::{
     collections::{HashMap, HashSet},
+    net::IpAddr,
     time::Duration,
 };
 
@@ -26,18 +27,41 @@ use crate::courier::{Courier, Couriers};
 const OUTBOUND_BITS: u32 = 48;
 const OUTBOUND_MASK: u64 = (1 << OUTBOUND_BITS) - 1;
 
-/// The node's listen addresses, shared between threads, and the addresses that it announces instead.
+/// The node's listen addresses, those that it announces instead, and the calls that arrive. Threads share it.
 #[derive(Clone, Debug, Default)]
 pub struct Listening {
     bound: watch::Sender<Vec<String>>,
-    announced: Vec<String>,
+    announced: watch::Sender<Announced>,
+    /// The public address from which a peer last called.
+    pub(crate) called_from: watch::Sender<Option<IpAddr>>,
+    /// Changes when a peer has called through a market.
+    pub(crate) called_by_market: watch::Sender<()>,
+}
+
+/// The addresses at which others see the node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Announced {
+    /// Those that the owner gave. If there are any, peers get no others.
+    pub typed: Vec<String>,
+    /// Those that the router forwards.
+    pub forwarded: Vec<String>,
 }
 
 impl Listening {
     /// Creates the list. It has no listen addresses until the network is up.
     #[must_use]
-    pub fn announcing(announced: Vec<String>) -> Self {
-        Self { announced, ..Self::default() }
+    pub fn announcing(announced: Announced) -> Self {
+        Self { announced: watch::Sender::new(announced), ..Self::default() }
+    }
+
+    /// Changes what is announced, and returns whether it differs now.
+    pub(crate) fn announce(&self, change: impl FnOnce(&mut Announced)) -> bool {
+        let has_changed = self.announced.send_if_modified(|announced| {
+            let before = announced.clone();
+            change(announced);
+            *announced != before
+        });
+        self.bound.send_if_modified(|_| has_changed)
     }
 
     /// The listen addresses at this moment.
@@ -46,19 +70,22 @@ impl Listening {
         self.bound.borrow().clone()
     }
 
-    /// The addresses that the owner wants announced.
+    /// The addresses that the owner gave, or else those that the router forwards.
     #[must_use]
-    pub fn announced(&self) -> &[String] {
-        &self.announced
+    pub fn announced(&self) -> Vec<String> {
+        let Announced { typed, forwarded } = self.announced.borrow().clone();
+        if typed.is_empty() { forwarded } else { typed }
     }
 
-    /// The addresses that peers are given: the announced ones, or else the listen addresses.
+    /// The addresses that peers are given. The listen addresses follow those of a router, since many routers forward
+    /// nothing that comes from inside.
     #[must_use]
     pub fn told(&self) -> Vec<String> {
-        if self.announced.is_empty() { self.get() } else { self.announced.clone() }
+        let Announced { typed, forwarded } = self.announced.borrow().clone();
+        if typed.is_empty() { [forwarded, self.get()].concat() } else { typed }
     }
 
-    /// Wakes its holder when the listen addresses change.
+    /// Wakes its holder when the listen addresses or the announced ones change.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<Vec<String>> {
         self.bound.subscribe()
@@ -96,6 +123,8 @@ pub struct Bridge {
     courier: Option<Courier>,
     listening: Listening,
     links: HashSet<Link>,
+    /// The links that others began through a market, until they have proved themselves.
+    market_callers: HashSet<Link>,
     /// The link of each request of ours that has no outcome yet.
     requests: HashMap<OutboundId, Link>,
     /// The number of the current engine within this process.
@@ -108,8 +137,9 @@ impl Bridge {
     /// Creates a bridge that has no engine yet.
     #[must_use]
     pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening, couriers: Couriers) -> Self {
-        let (links, too_large) = (HashSet::new(), LogLimiter::default());
-        Self { network, couriers, courier: None, listening, links, requests: HashMap::new(), engine: 0, too_large }
+        let (links, market_callers, requests) = Default::default();
+        let too_large = LogLimiter::default();
+        Self { network, couriers, courier: None, listening, links, market_callers, requests, engine: 0, too_large }
     }
 
     /// Notes that a new engine has started, so that replies to the previous one are dropped.
@@ -157,8 +187,13 @@ impl Bridge {
 
     /// Passes an event of the courier on to the engine.
     pub(crate) fn courier_event(&mut self, event: Event) -> Event {
-        if let Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } = &event {
-            self.requests.remove(outbound_id);
+        match &event {
+            Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } => {
+                self.requests.remove(outbound_id);
+            }
+            Event::CalledAtBox { link, .. } => _ = self.market_callers.insert(*link),
+            Event::LinkDown { link } => _ = self.market_callers.remove(link),
+            _ => {}
         }
         event
     }
@@ -185,6 +220,10 @@ impl Bridge {
                     self.tell_courier(Order::Dialled { outbound_id, is_up: true });
                 }
                 origin.map_or(Event::LinkUp { link, outbound_id }, |origin| Event::Called { link, origin })
+            }
+            NetworkEvent::Reached { from } => {
+                self.listening.called_from.send_replace(Some(from));
+                return None;
             }
             NetworkEvent::LinkDown { link } => {
                 self.links.remove(&link);
@@ -262,6 +301,7 @@ impl Bridge {
     pub(crate) fn close_all(&mut self) {
         self.courier = None;
         self.requests.clear();
+        self.market_callers.clear();
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });
         }
@@ -284,8 +324,16 @@ impl Bridge {
                 LinkCommand::Answer { exchange, bytes }
             }
             NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_MARKET != 0 => LinkCommand::Refuse { exchange },
-            NetworkCommand::Close { link } if link.is_through_market() => LinkCommand::Close { link },
-            NetworkCommand::Protect { link } if link.is_through_market() => LinkCommand::Protect { link },
+            NetworkCommand::Close { link } if link.is_through_market() => {
+                self.market_callers.remove(&link);
+                LinkCommand::Close { link }
+            }
+            NetworkCommand::Protect { link } if link.is_through_market() => {
+                if self.market_callers.remove(&link) {
+                    self.listening.called_by_market.send_replace(());
+                }
+                LinkCommand::Protect { link }
+            }
             direct => return self.send_direct(direct),
         };
         self.tell_courier(Order::Command(command));

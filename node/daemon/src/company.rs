@@ -73,8 +73,8 @@ impl Company {
     /// the database does not confirm the change, which is then published later.
     pub(crate) async fn run(&self, node: &Node, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
         let Some(shard) = &node.shard else { return node.engine.run_erased(command).await };
-        let is_price = matches!(&command, AnyCommand::Give { peer, .. } if peer == EVERYBODY);
-        let is_bulk = is_price || matches!(command, AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
+        let is_price = matches!(command.bare(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
+        let is_bulk = is_price || matches!(command.bare(), AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
         if !matches!(command, AnyCommand::Status { .. }) {
             self.current(node, shard).await?;
         }

@@ -1,6 +1,6 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
-use allod_api::NodeReach;
+use allod_api::{NodeReach, OutsideJson};
 use allod_core::{computer::blocking, doctor::Check, kind::KindWord};
 use allod_home::{
     config::port_of,
@@ -75,7 +75,7 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     let (reach, silent) = node.reach().await;
     let reachability = match reach {
         NodeReach::Market => Check::ok("reachability", "doctor-listen-market"),
-        NodeReach::Direct | NodeReach::None => listening(&bound, node.announced(), kind, port),
+        NodeReach::Direct | NodeReach::None => listening(&bound, &node.announced(), kind, port),
     };
     // These two findings mean that no market of ours answers, so any other was named by an invitation.
     let has_named = known.iter().flat_map(|peer| &peer.markets).any(|market| !silent.contains(market));
@@ -83,8 +83,9 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         "doctor-listen-here" | "doctor-listen-nearby" if has_named => Check::ok("reachability", "doctor-listen-named"),
         _ => reachability,
     };
-    let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
-    let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
+    let left = left_behind(known, &[bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
+    let reachability = (!reachability.ok || left.is_none()).then_some(reachability);
+    let reachability = with_evidence(reachability, node.seen_from_outside(reach)).into_iter().chain(left);
     let checks = [home(&node.home)]
         .into_iter()
         .chain(kept)
@@ -95,6 +96,20 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     // That finding counts the peers "in all".
     let is_true = |check: &Check| sample.is_none() || check.id != "doctor-peers-ok";
     checks.flat_map(|check| with_concerns(check, known)).filter(is_true).collect()
+}
+
+/// Adds what a company knows about calls from outside to the finding about its addresses.
+fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Check> {
+    const NAME: &str = "reachability";
+    let Some(outside) = outside else { return Vec::from_iter(finding) };
+    let router = outside.router_problem().map(|why| Check::bad(NAME, "node-not-forwarded").text("why", why));
+    let mut evidence = Check::ok(NAME, outside.message());
+    evidence.facts.extend(outside.reached.map(|at| ("at", Fact::Time(at.0))));
+    let evidence = finding.as_ref().is_some_and(|finding| finding.ok).then_some(evidence);
+    // A finding that passes says that the address is untested, which it is not once a customer has used it.
+    let is_tested = outside.reached.is_some() && !outside.only_by_market;
+    let finding = finding.filter(|finding| !(finding.ok && is_tested) || finding.id == "doctor-listen-market");
+    [router, finding, evidence].into_iter().flatten().collect()
 }
 
 /// Adds the concerns about single peers to a check. They replace a check that passed.

@@ -373,6 +373,12 @@ impl Running {
                 return tell(done, opened.map(Ok));
             }
             Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),
+            Order::Announce { done } => {
+                if self.machine.is_some() {
+                    self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })?;
+                }
+                let _ = done.send(());
+            }
             Order::Store { told } => {
                 let (engine, size_bytes) = (self.driver.store.engine(), self.driver.store.size_bytes());
                 let _ = told.send(StoreState { engine, size_bytes, locked: self.machine.is_none() });

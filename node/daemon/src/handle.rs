@@ -36,6 +36,8 @@ pub enum Order {
     Unlock { open: Opener, done: Reply<()> },
     /// Changes the passphrase, durably.
     Protect { passphrase: Option<Zeroizing<String>>, done: Reply<()> },
+    /// Tells the engine the addresses that peers are given now.
+    Announce { done: oneshot::Sender<()> },
     /// Reports the store's state.
     Store { told: oneshot::Sender<StoreState> },
     /// Reads and verifies the whole store.
@@ -101,6 +103,11 @@ impl EngineHandle {
     /// Changes the passphrase. Fails while the node is locked.
     pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
         self.try_tell(|done| Order::Protect { passphrase, done }).await
+    }
+
+    /// Returns when the engine, if one runs, knows the addresses that peers are given now.
+    pub(crate) async fn announce(&self) {
+        let _ = self.tell(|done| Order::Announce { done }).await;
     }
 
     /// The store's state. `None` if the thread is gone.

@@ -34,6 +34,8 @@ mod has_node;
 pub mod home_watch;
 pub mod hooks;
 pub mod node;
+pub mod outside;
+pub mod outside_state;
 pub mod reach;
 pub mod server;
 mod system;
@@ -51,5 +53,5 @@ pub use self::{
 /// This crate's part of the control API.
 #[must_use]
 pub fn routes() -> Routes {
-    Routes::from([assistants::routes::routes(), backup::routes(), daily_backups::routes::routes()])
+    Routes::from([assistants::routes::routes(), backup::routes(), outside::routes(), daily_backups::routes::routes()])
 }

@@ -34,7 +34,7 @@ use tokio::sync::{Mutex, mpsc, oneshot, watch};
 use zeroize::Zeroizing;
 
 use super::{bridge::Listening, engine::MakeOpener, handle::EngineHandle};
-use crate::courier::Couriers;
+use crate::{courier::Couriers, outside_state::Outside};
 
 /// How long the start waits for the listen addresses before it reports readiness without them.
 pub const LISTENING_WITHIN: Duration = Duration::from_secs(2);
@@ -45,6 +45,7 @@ pub struct Node {
     pub settings: Settings,
     pub clock: Clock,
     pub listening: Listening,
+    pub outside: Outside,
     pub network: mpsc::Sender<NetworkCommand>,
     pub markets: Clients,
     pub couriers: Couriers,
@@ -83,7 +84,7 @@ impl Node {
 
     /// The addresses that it announces instead of its listen addresses, if any.
     #[must_use]
-    pub fn announced(&self) -> &[String] {
+    pub fn announced(&self) -> Vec<String> {
         self.listening.announced()
     }
 

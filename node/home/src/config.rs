@@ -1,8 +1,10 @@
 //! The settings files of a home.
 //!
-//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml`. An unknown
-//! setting is an error. A home that a newer version wrote is refused before anything in it changes.
+//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml` and
+//! `outside.toml`. An unknown setting is an error. A home that a newer version wrote is refused before anything in it
+//! changes.
 
+mod outside;
 mod ports;
 mod postgres;
 
@@ -35,7 +37,7 @@ use serde::{
     de::{DeserializeOwned, Error},
 };
 
-pub use self::{ports::Ports, postgres::PostgresSettings};
+pub use self::{outside::OutsideFile, ports::Ports, postgres::PostgresSettings};
 
 /// The name of the settings file in the home.
 pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
@@ -226,6 +228,19 @@ impl Settings {
             None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
         })?;
         Ok(listen)
+    }
+
+    /// Sets `announce`. The rest of the file stays as its owner wrote it.
+    pub fn set_announce(home: &Path, announce: &[String]) -> Result<(), Failure> {
+        #[derive(Deserialize)]
+        struct Spans {
+            announce: Option<toml::Spanned<Vec<String>>>,
+        }
+        edit(home, |text, spans: Spans| match spans.announce {
+            Some(former) => text.replace_range(former.span(), &list(announce)),
+            None if announce.is_empty() => {}
+            None => text.insert_str(0, &format!("announce = {}\n", list(announce))),
+        })
     }
 
     /// Marks an older home as one of this format, so that an older program refuses it. Such a program would overlook

@@ -31,7 +31,7 @@ code-reach-internet = It contains a public address. Allod hasn’t checked that 
 code-reach-market = It works from any network through your market, as long as the market is online and your Allod is running and unlocked.
 page-code-reach-market = It works from any network through your market, as long as the market is online and your Allod is running and unlocked. Customers are asked before the market is contacted.
 code-from-market = through a market
-code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod market add URL, or after allod run --announce with your public address.
+code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod market add URL, or after allod reach.
 code-reach-computer = It only works on this computer. Run allod doctor to see how to let others reach you, then create a new code.
 code-reach-nowhere = Allod no longer gives out the addresses in this code, so it may not work any more. Create a new one.
 code-no-phones = Phones can’t use this code. They need one that was created after you added a market.
@@ -78,7 +78,7 @@ page-code-withdraw = Withdraw this code
 page-code-another = Create another code
 page-code-accounts = Anyone who connects with a code has no account with you yet, and can use any name. Compare the six words on their page before you link an account.
 page-code-reach-internet = It contains a public address. Allod hasn’t checked that this leads to you, so test the code from another network before you print it.
-page-code-reach-network = <b>This code only works on your own network,</b> such as the shop’s Wi-Fi. From anywhere else, customers can’t connect or tell you when they take something back. Add a market in Settings, or have your public address set up in Allod, then create a new code.
+page-code-reach-network = <b>This code only works on your own network,</b> such as the shop’s Wi-Fi. From anywhere else, customers can’t connect or tell you when they take something back. <a href="/settings/reach">Choose how customers reach you</a>, then create a new code.
 page-code-reach-computer = <b>This code only works on this computer.</b> Add a market in Settings, or have Allod set up so that others can reach it. Then create a new code.
 page-code-reach-nowhere = <b>Allod no longer gives out the address in this code,</b> so it may not work any more. Create a new one and replace any you’ve printed.
 page-code-asks-nothing = It doesn’t ask for anything.

@@ -31,7 +31,7 @@ code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifi�
 code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé.
 page-code-reach-market = Il fonctionne depuis n’importe quel réseau, par votre marché, tant que celui-ci répond et que votre Allod est en marche et déverrouillé. Vos clients donnent leur accord avant qu’il soit contacté.
 code-from-market = par un marché
-code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une lettre, refaites-en un après allod market add URL, ou après allod run --announce avec votre adresse publique.
+code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une lettre, refaites-en un après allod market add URL, ou après allod reach.
 code-reach-computer = Il ne fonctionne que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
 code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne fonctionne peut-être plus. Refaites-en un.
 code-no-phones = Les téléphones ne peuvent pas utiliser ce code. Il leur en faut un créé après l’ajout d’un marché.
@@ -78,7 +78,7 @@ page-code-withdraw = Retirer ce code
 page-code-another = Créer un autre code
 page-code-accounts = Une personne reliée par un code n’a pas encore de compte chez vous, et peut se donner n’importe quel nom. Comparez les six mots de sa page avant de lui en rattacher un.
 page-code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
-page-code-reach-network = <b>Ce code ne fonctionne que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. Ajoutez un marché dans les réglages, ou faites régler votre adresse publique dans Allod, puis créez un nouveau code.
+page-code-reach-network = <b>Ce code ne fonctionne que sur votre propre réseau,</b> comme le Wi-Fi de la boutique. Ailleurs, vos clients ne peuvent ni se relier, ni vous dire qu’ils reprennent quelque chose. <a href="/settings/reach">Choisissez comment vos clients vous joignent</a>, puis créez un nouveau code.
 page-code-reach-computer = <b>Ce code ne fonctionne que sur cet ordinateur.</b> Ajoutez un marché dans les réglages, ou faites régler Allod pour que d’autres puissent le joindre. Créez ensuite un nouveau code.
 page-code-reach-nowhere = <b>L’adresse de ce code n’est plus celle que donne Allod :</b> il ne fonctionne peut-être plus. Créez-en un nouveau, et remplacez ce que vous avez imprimé.
 page-code-asks-nothing = Il ne demande rien.

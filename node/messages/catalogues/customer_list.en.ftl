@@ -1,19 +1,10 @@
 ## Output.
 
-customer-list-column-record = Record
-customer-list-column-name = Name
 customer-list-number = Customer number
 customer-list-is-linked = Linked to { $peer }.
 customer-list-is-offered = Not linked yet. { $peer } has this customer number.
 customer-list-is-unlinked = Not linked to a customer.
 customer-list-is-everybody = For all customers.
-customer-list-none-linked = No rows in the customer list are linked to a customer.
-customer-list-none-unlinked = There are no unlinked rows in the customer list. To see the linked ones: allod customer-list --linked
-customer-list-linked-now = { $count ->
-    [0] Nothing was linked: no other record has a number that belongs to exactly one connected customer.
-    [one] One record is now linked to its customer.
-   *[other] { $count } records are now linked to their customers.
- }
 customer-list-numbered = { $count ->
     [0] No row has the number of a connected customer yet.
     [one] One row has the number of a connected customer.
@@ -22,28 +13,10 @@ customer-list-numbered = { $count ->
 
 ## Help.
 
-help-customer-list = For a company: lists the contacts that aren’t linked to a customer
-help-customer-list-linked = Lists those that are linked
-help-customer-list-link = Links each record to the customer who has its customer number
 help-import-number = For a company: the column with your customer numbers. Rows are linked to the customers who have them, and the rest are imported unlinked
 
 ## The page.
 
-customer-list-title = { $count ->
-    [0] No rows in your list are linked to a customer
-    [one] One row out of { $all } is linked to a customer
-   *[other] { $count } rows out of { $all } are linked to customers
- }
-customer-list-empty = You don’t have a customer list yet
-customer-list-lead = When a customer asks to see or delete their data, Allod does this for the rows linked to them.
-customer-list-bring = Import a list
-customer-list-later = Have any customers connected or been given a number since you imported the list?
-customer-list-link-all = Link all by customer number
-customer-list-search = Search your records
-customer-list-search-for = Name or number
-customer-list-rows = Rows in the list
-customer-list-show-unlinked = Not linked ({ $count })
-customer-list-show-linked = Linked ({ $count })
 customer-list-link = Link
 customer-list-choose = Link to a customer
 customer-list-who = Their customer number, or their name in Allod
@@ -55,12 +28,12 @@ customer-list-own-name = This person chose that name, and anyone can choose any 
 customer-list-link-what = They can then ask for this whole record, including its previous values, or ask you to delete it. If you give them all records of this kind, they’ll get it straight away.
 customer-list-linked-one = The record is linked.
 customer-list-unlink = Unlink
-customer-list-unlink-what = This record will be left out of replies to their requests. Anything you gave the customer to keep stays with them. If the record’s customer number is wrong, change that too, or the link will be suggested again.
+customer-list-unlink-what = This record will be left out of replies to their requests. Anything you gave the customer to keep stays with them. If the record’s customer number is wrong, change that too.
 customer-list-unlink-do = Unlink the record
 customer-list-unlinked-one = The record is no longer linked.
 customer-list-ask = Which column in { $file } has the customer number?
-customer-list-ask-lead = Each row is linked to the connected customer you gave that number to. Choose a column that you fill in, never one that customers fill in.
+customer-list-ask-lead = Each row is linked to the customer you give that number to, now or later. Choose a column that you fill in, never one that customers fill in.
 customer-list-ask-none = There’s no customer number
 customer-list-ask-none-how = You can link its rows one by one.
 customer-list-ask-do = Import the list
-customer-list-see = See the customer list
+customer-list-see = See your customers

@@ -1,16 +1,16 @@
 
 ## A company's customers.
 
-help-customers = Lists a company’s customers, searches them, or saves them for a spreadsheet
-help-customers-search = Part of a name or customer number. With --purpose, also matches whole words in what they lend
+help-customers = Lists a company’s customers, connected or not, searches them, or saves them for a spreadsheet
+help-customers-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
 help-customers-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told
-help-customers-csv = Save the table in this new file. The download is recorded and can’t be taken back
+help-customers-csv = Save those who have connected in this new file. The download is recorded and can’t be taken back
 help-downloads = Lists your downloaded customer files, and which ones you must delete
 help-downloads-gone = Confirms that a file and all its copies are gone
 help-downloads-gone-download = The download’s id, such as d-27znhewh
 
-customers-empty = No customers have connected yet.
-customers-empty-search = No names or customer numbers match. To search what customers lend, add --purpose.
+customers-empty = You don’t have any customers yet.
+customers-empty-search = Nothing matches in names, customer numbers or your own records. To search what customers lend, add --purpose.
 customers-empty-purpose = No matches among customers who lend for this purpose.
 customers-unchecked = { $name } (not checked)
 customers-column-id = Id
@@ -27,7 +27,7 @@ customers-file-stem = customers
 customers-file-stem-incomplete = customers-incomplete
 
 customers-title = { $count ->
-        [0] No customers have connected yet
+        [0] No customers yet
         [one] One customer
        *[other] { $count } customers
     }
@@ -46,7 +46,7 @@ customers-search = Name, number or city
 customers-purpose = Show values for this purpose
 customers-no-purpose = Don’t show values
 customers-show = Show
-customers-name-a-purpose = Only names and customer numbers were searched. To search what customers lend, such as a city, choose what you need it for.
+customers-name-a-purpose = Names, customer numbers and your own records were searched. To search what customers lend, choose what you need it for.
 customers-whole-words = Lent details only match on whole words: “Lyon”, but not “Ly”.
 customers-counted = Marked details are lent to you. Showing them counts as one use, and each of these customers is told.
 customers-uncounted = No lent values are shown, so nothing counts as a use.
@@ -80,7 +80,7 @@ customers-welcome-lead = They lend you what you need and keep it up to date. Lea
 customers-way-code = Create your counter code
 customers-way-code-how = Print it for the counter or a letter. Anyone who scans it is connected and asked for what you need.
 customers-way-list = Import your customer list
-customers-way-list-how = It stays on this computer. You can link its rows to customers as they connect.
+customers-way-list-how = It stays on this computer. Each row is linked to the customer you give its number to.
 customers-counts = { $count ->
         [one] One customer is connected.
        *[other] { $count } customers are connected.
@@ -113,7 +113,7 @@ customers-held-notice-why = Until it does, customers won’t be told that their 
 
 downloads-too-many = You have { $most } downloads that you haven’t confirmed are gone, so you can’t download any more.
     .try = allod downloads
-downloads-nobody = No customers match, so there’s nothing to download.
+downloads-nobody = No connected customers match, so there’s nothing to download.
     .try = allod customers
 downloads-written-values = { $count ->
         [one] One customer is
@@ -191,7 +191,6 @@ page-shards-away-unsure = If you were changing something, it may or may not have
 page-shards-groups = Customer groups
 page-shards-group = Group { $shard }
 page-shards-records = Your customers are kept in several groups, and each group has its own records. These are the records for group { $shard }.
-page-shards-list = Your customers are kept in several groups, and each group has its own list. This is the list for group { $shard }. Its rows can only be linked to customers in this group.
 page-shards-import = Anything you import here is kept with customer group { $shard }, and can only be linked to customers in that group. For another group, import it on that group’s computer.
 page-shards-asks = This only shows what customers in group { $shard } are asking for. The Today page counts all groups.
 page-shards-copy = This only covers group { $shard } of your customers. Every other group has its own, on that group’s computer.

@@ -1,16 +1,16 @@
 
 ## Les clients d’une entreprise.
 
-help-customers = Liste les clients d’une entreprise, les cherche ou les enregistre pour un tableur
-help-customers-search = Une partie d’un nom ou d’un numéro de client. Avec --purpose, aussi des mots entiers de ce qui est prêté
+help-customers = Liste les clients d’une entreprise, reliés ou non, les cherche ou les enregistre pour un tableur
+help-customers-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
 help-customers-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
-help-customers-csv = Enregistrer le tableau dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
+help-customers-csv = Enregistre les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
 help-downloads = Liste les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
 help-downloads-gone = Déclare qu’un fichier et toutes ses copies n’existent plus
 help-downloads-gone-download = L’identifiant du téléchargement, comme d-27znhewh
 
-customers-empty = Aucun client n’est encore relié.
-customers-empty-search = Aucun nom ni numéro de client ne correspond. Pour chercher dans ce qui est prêté, ajoutez --purpose.
+customers-empty = Vous n’avez pas encore de clients.
+customers-empty-search = Rien ne correspond dans les noms, les numéros de client ou vos fiches. Pour chercher dans ce qui est prêté, ajoutez --purpose.
 customers-empty-purpose = Personne ne correspond parmi les clients qui prêtent dans ce but.
 customers-unchecked = { $name } (non vérifié)
 customers-column-id = Identifiant
@@ -27,7 +27,7 @@ customers-file-stem = clients
 customers-file-stem-incomplete = clients-incomplet
 
 customers-title = { $count ->
-        [0] Aucun client n’est encore relié
+        [0] Pas encore de clients
         [one] Un client
        *[other] { $count } clients
     }
@@ -46,7 +46,7 @@ customers-search = Nom, numéro ou ville
 customers-purpose = Voir ce qui est prêté pour
 customers-no-purpose = Ne montrer aucune valeur
 customers-show = Afficher
-customers-name-a-purpose = Seuls les noms et les numéros de client ont été parcourus. Pour chercher dans ce qui est prêté, comme une ville, choisissez pour quoi vous en avez besoin.
+customers-name-a-purpose = Les noms, les numéros de client et vos fiches ont été parcourus. Pour chercher dans ce qui est prêté, choisissez pour quoi vous en avez besoin.
 customers-whole-words = Dans ce qui est prêté, seuls les mots entiers sont trouvés : « Lyon », mais pas « Ly ».
 customers-counted = Ce qui est surligné vous est prêté. L’afficher compte comme une utilisation, et chacun de ces clients en est informé.
 customers-uncounted = Aucune valeur prêtée n’est affichée : rien ne compte comme une utilisation.
@@ -80,7 +80,7 @@ customers-welcome-lead = Ils vous prêtent ce dont vous avez besoin et le tienne
 customers-way-code = Créer le code du comptoir
 customers-way-code-how = Imprimez-le pour le comptoir ou un courrier. Toute personne qui le scanne se relie à vous et reçoit votre demande d’informations.
 customers-way-list = Importer votre fichier clients
-customers-way-list-how = Il reste sur cet ordinateur. Vous rattachez ses lignes aux clients qui se relient.
+customers-way-list-how = Il reste sur cet ordinateur. Chaque ligne est rattachée au client à qui vous donnez son numéro.
 customers-counts = { $count ->
         [0] Aucun client n’est relié.
         [one] Un client est relié.
@@ -114,7 +114,7 @@ customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confir
 
 downloads-too-many = Vous avez déjà { $most } téléchargements dont vous n’avez pas confirmé la suppression, et ne pouvez pas en faire d’autres.
     .try = allod downloads
-downloads-nobody = Aucun client ne correspond : il n’y a rien à télécharger.
+downloads-nobody = Aucun client relié ne correspond : il n’y a rien à télécharger.
     .try = allod customers
 downloads-written-values = { $file } contient { $count ->
         [one] un client, qui en sera informé
@@ -192,7 +192,6 @@ page-shards-away-unsure = Si vous faisiez un changement, il a peut-être été e
 page-shards-groups = Groupes de clients
 page-shards-group = Groupe { $shard }
 page-shards-records = Vos clients sont répartis en plusieurs groupes, qui ont chacun leurs fiches. Voici celles du groupe { $shard }.
-page-shards-list = Vos clients sont répartis en plusieurs groupes, qui ont chacun leur liste. Voici celle du groupe { $shard }. Ses lignes ne peuvent être rattachées qu’aux clients de ce groupe.
 page-shards-import = Ce que vous importez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être rattaché qu’à eux. Pour un autre groupe, importez-le sur l’ordinateur de ce groupe.
 page-shards-asks = Vous ne voyez ici que ce que demandent les clients du groupe { $shard }. La page Aujourd’hui compte tous les groupes.
 page-shards-copy = Ceci ne couvre que le groupe { $shard } de vos clients. Pour chaque autre groupe, faites de même sur son ordinateur.

@@ -9,7 +9,7 @@ keys-bad-name = A key name must be 1 to { $most } bytes long, on one line.
 keys-bad-scope = { $has-word ->
         [yes] "{ $word }" isn’t a scope.
        *[no] A key needs a scope.
-    } The scopes are connect, ask, feed, give, rights, offers, metrics and read:PURPOSE.
+    } The scopes are connect, ask, feed, give, rights, offers, messages, metrics and read:PURPOSE.
     .try = allod keys add crm --scope feed read:delivery
 keys-too-many = You already have { $most } keys. That’s the limit.
     .try = allod keys remove KEY
@@ -129,7 +129,7 @@ demo-customer-runs =
 help-keys = For a company: lists the keys its programs use to call the gateway
 help-keys-add = Creates a key and shows its secret once
 help-keys-add-name = What you want to call the key
-help-keys-add-scope = What it may do: connect, ask, feed, give, rights, offers, metrics, or read:PURPOSE; you can list several
+help-keys-add-scope = What it may do: connect, ask, feed, give, rights, offers, messages, metrics, or read:PURPOSE; you can list several
 help-keys-add-system = The system that keeps what this key reads, as named in allod systems
 help-keys-remove = Revokes a key immediately
 help-keys-remove-key = Its name, its id, or the first few characters of its id

@@ -9,7 +9,7 @@ keys-bad-name = Le nom d’une clé tient sur une ligne, et compte de 1 à { $mo
 keys-bad-scope = { $has-word ->
         [yes] « { $word } » n’est pas un droit.
        *[no] Une clé doit avoir au moins un droit.
-    } Les droits possibles sont connect, ask, feed, give, rights, offers, metrics et read:FINALITÉ.
+    } Les droits possibles sont connect, ask, feed, give, rights, offers, messages, metrics et read:FINALITÉ.
     .try = allod keys add crm --scope feed read:livraison
 keys-too-many = Il y a déjà { $most } clés, et il ne peut pas y en avoir plus.
     .try = allod keys remove CLÉ
@@ -129,7 +129,7 @@ demo-customer-runs =
 help-keys = Pour une entreprise : liste les clés avec lesquelles ses logiciels appellent la passerelle
 help-keys-add = Crée une clé, et affiche son secret une seule fois
 help-keys-add-name = Le nom que vous donnez à la clé
-help-keys-add-scope = Ses droits : connect, ask, feed, give, rights, offers, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
+help-keys-add-scope = Ses droits : connect, ask, feed, give, rights, offers, messages, metrics ou read:FINALITÉ ; vous pouvez en mettre plusieurs
 help-keys-add-system = Le système qui garde ce que lit cette clé, par son nom dans allod systems
 help-keys-remove = Révoque une clé immédiatement
 help-keys-remove-key = Son nom, son identifiant, ou les premières lettres de celui-ci

@@ -25,6 +25,7 @@ page-place-data = My data
 page-place-companies = Companies
 page-place-settings = Settings
 page-lock = Lock
+page-sign-out = Sign out { $name }
 page-go-on = Continue
 page-save = Save
 page-search = Search

@@ -25,6 +25,7 @@ page-place-data = Mes données
 page-place-companies = Entreprises
 page-place-settings = Réglages
 page-lock = Verrouiller
+page-sign-out = Déconnecter { $name }
 page-go-on = Continuer
 page-save = Enregistrer
 page-search = Chercher

@@ -17,6 +17,8 @@ review-systems = Customers won’t be told their data has been removed until you
     .try = once the list is complete: allod review --approve { $id }
 review-key = The key { $name } ({ $scopes }) is turned off, because you may have removed it after the backup.
     .try = allod review --approve { $id }, or allod keys remove { $id }
+review-login = The login of { $name } is turned off, because you may have removed it after the backup.
+    .try = allod review --approve { $id }, or allod staff remove { $name }
 review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
     .try = allod review --approve { $id }, or allod code remove { $id }
 
@@ -33,6 +35,8 @@ review-page-systems-how = { $count ->
 review-page-complete = The list is complete
 review-page-key = Key { $name }
 review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
+review-page-login = Login of { $name }
+review-page-login-how = Remove it if this person has left, or got a new password after the backup.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
 review-page-turn-on = Turn on

@@ -17,6 +17,8 @@ review-systems = Aucun client ne reçoit de confirmation de suppression tant que
     .try = quand la liste est complète : allod review --approve { $id }
 review-key = La clé { $name } ({ $scopes }) est désactivée, car vous l’avez peut-être retirée après la sauvegarde.
     .try = allod review --approve { $id }, ou allod keys remove { $id }
+review-login = Le compte de { $name } est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
+    .try = allod review --approve { $id }, ou allod staff remove { $name }
 review-code = Le code de comptoir ({ $made }) est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
     .try = allod review --approve { $id }, ou allod code remove { $id }
 
@@ -33,6 +35,8 @@ review-page-systems-how = { $count ->
 review-page-complete = La liste est complète
 review-page-key = Clé { $name }
 review-page-key-how = Elle permet : { $scopes }. Retirez-la si vous l’aviez déjà fait après la sauvegarde.
+review-page-login = Compte de { $name }
+review-page-login-how = Retirez-le si cette personne est partie, ou a reçu un nouveau mot de passe après la sauvegarde.
 review-page-code = Code de comptoir ({ $made })
 review-page-code-how = Retirez-le si vous l’aviez déjà fait après la sauvegarde.
 review-page-turn-on = Activer

@@ -7,7 +7,6 @@ page-place-data-shop = Records
 page-place-companies-shop = Customers
 page-place-code = Counter code
 page-place-ask-all = Ask all
-page-place-customer-list = Customer list
 page-place-downloads = Downloads
 
 page-first-who = Who is this Allod for?
@@ -16,7 +15,6 @@ page-first-who-person-do = For me
 page-first-who-company-how = Your customers lend you their details and keep them up to date. They must be able to reach this computer, at a public address or through a market.
 page-first-who-company-do = For a shop or company
 page-first-who-final = This can’t be changed once Allod is set up.
-page-first-step-shop = Step { $number } of 4
 page-first-name-shop = What is your company called?
 page-first-your-name-shop = Company name
 page-first-name-where-shop = As it appears on your sign and invoices. Customers see it when they connect.
@@ -29,8 +27,10 @@ page-notice-locked-shop = Customers can’t reach you until you unlock it.
 page-trouble-away-shop = The customer can’t be reached right now
 
 page-settings-out-of-reach = Customers outside your network can’t reach you
-page-settings-nearby-only = only on your own network
-page-settings-companies-shop = Other computers can reach it
+page-settings-reached = yes, last on { $at }
+page-settings-not-reached = not confirmed yet
+page-settings-reach = Choose how customers reach you
+page-settings-companies-shop = Reachable from outside
 page-settings-firm = Your company
 page-settings-firm-terms = Terms
 page-settings-firm-terms-how = Which of your customers’ terms you accept.
@@ -46,7 +46,7 @@ page-data-search-shop = Search the company’s records
 page-found-not-shop = Can’t find it? Try fewer letters. To search what customers lend, go to <a href="/customers">Customers</a>.
 page-record-marked-shop = Customers you’ve lent or given this to may get your changes.
 page-remove-customers = Customers you lend it to will be told to delete their copies. Anything you gave them to keep stays with them.
-page-import-customers = To link rows to your customers, import the file from your <a href="/customer-list">customer list</a> page.
+page-import-customers = If you import your customer list, everyone in it appears under <a href="/customers">Customers</a>.
 page-import-only-here-shop = It’s saved on this computer. Customers only get what you give or lend them.
 page-import-held-how-shop = The file doesn’t match what customers have. Nothing changes until you choose.
 page-held-lead-shop = { $file } doesn’t match what you have here. Choose what’s correct. Only what’s marked is kept, and that’s what customers will have.

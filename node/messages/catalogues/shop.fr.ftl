@@ -7,7 +7,6 @@ page-place-data-shop = Fiches
 page-place-companies-shop = Clients
 page-place-code = Code du comptoir
 page-place-ask-all = Demander à tous
-page-place-customer-list = Fichier clients
 page-place-downloads = Téléchargements
 
 page-first-who = Pour qui est cet Allod ?
@@ -16,7 +15,6 @@ page-first-who-person-do = Pour moi
 page-first-who-company-how = Vos clients vous prêtent leurs coordonnées et les tiennent à jour. Ils doivent pouvoir joindre cet ordinateur, à une adresse publique ou par un marché.
 page-first-who-company-do = Pour un commerce ou une entreprise
 page-first-who-final = Ce choix est définitif une fois Allod installé.
-page-first-step-shop = Étape { $number } sur 4
 page-first-name-shop = Comment s’appelle votre entreprise ?
 page-first-your-name-shop = Le nom de l’entreprise
 page-first-name-where-shop = Comme sur votre enseigne et vos factures. Vos clients le voient quand ils se relient à vous.
@@ -29,8 +27,10 @@ page-notice-locked-shop = Vos clients ne peuvent pas vous joindre tant que vous 
 page-trouble-away-shop = Ce client n’est pas joignable pour le moment
 
 page-settings-out-of-reach = Hors de votre réseau, vos clients ne peuvent pas vous joindre
-page-settings-nearby-only = seulement sur votre réseau
-page-settings-companies-shop = D’autres ordinateurs peuvent le joindre
+page-settings-reached = oui, la dernière fois le { $at }
+page-settings-not-reached = pas encore confirmé
+page-settings-reach = Choisir comment vos clients vous joignent
+page-settings-companies-shop = Joignable de l’extérieur
 page-settings-firm = Votre entreprise
 page-settings-firm-terms = Conditions
 page-settings-firm-terms-how = Les conditions de vos clients que vous acceptez.
@@ -46,7 +46,7 @@ page-data-search-shop = Chercher dans les fiches de l’entreprise
 page-found-not-shop = Introuvable ? Essayez avec moins de lettres. Ce que vos clients prêtent se cherche sous <a href="/customers">Clients</a>.
 page-record-marked-shop = Un client à qui vous prêtez ou avez donné ceci peut recevoir vos modifications.
 page-remove-customers = Les clients à qui vous le prêtez doivent supprimer leur copie. Ce que vous avez donné définitivement leur reste.
-page-import-customers = Pour rattacher des lignes à vos clients, passez par le <a href="/customer-list">fichier clients</a>.
+page-import-customers = Si vous importez votre fichier clients, toutes ses lignes apparaissent dans <a href="/customers">Clients</a>.
 page-import-only-here-shop = C’est enregistré sur cet ordinateur. Vos clients ne reçoivent que ce que vous leur donnez ou prêtez.
 page-import-held-how-shop = Le fichier diffère de ce qu’ont vos clients. Rien ne change avant votre choix.
 page-held-lead-shop = { $file } diffère de ce que vous avez ici. Choisissez ce qui est juste. Seul ce qui est surligné est gardé, et des clients l’ont.

@@ -1,16 +1,23 @@
 //! The words for a customer, for what they lend and for what they did.
 
-use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, Time};
+use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time};
 use maud::{Markup, html};
 
 use crate::{
     locale::{Locale, bdi},
+    record_text::name_in,
     things,
 };
 
 /// A customer's name. One that the customer chose stands in quotation marks.
 pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
     if who.self_named { locale.say(msg!("customers-quoted", name = &who.name)) } else { bdi(&who.name) }
+}
+
+/// The name that the company's own record has for a customer, unless it has none.
+pub fn recorded_name(one: &ListedCustomerJson) -> Option<String> {
+    let name = one.contact.as_ref().map(|contact| name_in(&contact.fields)).filter(|name| !name.is_empty());
+    name.map(|name| things::shortened(&crate::plain(&name)))
 }
 
 /// What these selectors are called, with an address as one thing.

@@ -40,6 +40,7 @@ pub mod letters;
 pub mod locale;
 pub mod markets;
 mod quoting;
+pub mod reach;
 pub mod record_text;
 pub mod rights;
 pub mod selling;

@@ -25,11 +25,16 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
     let (messages, process, agreement) = (Messages::of(lang), &receipt["dpv:hasProcess"][0], &receipt["agreement"]);
     let mut lines = vec![messages.text(msg!("receipt-title", id = receipt_id(receipt)))];
     let line = |id: &str, value: &str| (!value.is_empty()).then(|| format!("{} {}", messages.text(id), plain(value)));
-    let data = list(&process["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).join(", ");
+    let data =
+        |of: &Value| list(&of["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).join(", ");
     let purpose = process["dpv:hasPurpose"][0]["@id"].as_text().trim_start_matches("dpv:");
     lines.push(String::new());
     lines.extend(line("receipt-holder", receipt["dpv:hasDataController"]["dpv:hasName"].as_text()));
-    lines.extend(line("receipt-what", &data));
+    lines.extend(line("receipt-what", &data(process)));
+    for one in list(&process["dpv:hasRecipient"]).iter().skip(1) {
+        let [name, site] = ["dpv:hasName", "domain"].map(|key| one[key].as_text());
+        lines.extend(line("receipt-recipient", &format!("{name} ({site}), {}", data(one))));
+    }
     lines.push(messages.text(msg!("receipt-purpose", purpose)));
     lines.extend(line("receipt-mode", &messages.text(format!("mode-{}", process["mode"].as_text()))));
     lines.extend(line("receipt-from", process["from"]["@value"].as_text()));

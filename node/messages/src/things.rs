@@ -7,8 +7,9 @@ use allod_formats::import::field_name;
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
     model::{
+        id::RelationshipId,
         market::ComputedAnswer,
-        path::{FieldName, Kind, Selector},
+        path::{FieldName, Kind, ONLY_FOR, Selector},
         schema::Schema,
         value::{Date, Type},
     },
@@ -66,6 +67,24 @@ pub fn parts(selector: &str) -> (&str, &str, &str) {
 #[must_use]
 pub fn is_mine(selector: &str) -> bool {
     selector.strip_prefix(ME).is_some_and(|rest| rest.starts_with('/'))
+}
+
+/// Whether this is a detail that a company asks for itself, and that is filled in for it alone.
+#[must_use]
+pub fn is_only_for(selector: &str) -> bool {
+    parts(selector).0 == ONLY_FOR
+}
+
+/// Whether a selector stands for many values. A `*` of details for one company stands for one.
+#[must_use]
+pub fn is_column(selector: &str) -> bool {
+    selector.contains("/*/") && !is_only_for(selector)
+}
+
+/// The field in which the person fills in what the peer with this id asks for under a selector that is no column.
+#[must_use]
+pub fn filled_in_at(selector: &str, peer_id: &str) -> String {
+    selector.replacen("/*/", &format!("/{peer_id}/"), 1)
 }
 
 pub fn schema(kind: &str) -> Option<&'static Schema> {
@@ -167,7 +186,7 @@ pub fn kind_label(locale: &Locale, kind: &str) -> String {
 #[must_use]
 pub fn is_generated(id: &str) -> bool {
     let is_digest = |part: &str| part.len() >= 12 && part.bytes().all(|b| b.is_ascii_hexdigit());
-    id.starts_with(ID_PREFIX) || id.split('-').any(is_digest)
+    id.starts_with(ID_PREFIX) || RelationshipId::whole(id).is_some() || id.split('-').any(is_digest)
 }
 
 /// Turns `chloé-besson` into `Chloé Besson`. A record with a generated id is called by its kind.
@@ -205,7 +224,7 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
     let (kind, id, field) = parts(selector);
     let label = if field == "id" { locale.text("page-thing-exists") } else { field_label(locale, kind, field) };
     match id {
-        _ if format!("{kind}/{id}") == ME => label,
+        _ if format!("{kind}/{id}") == ME || kind == ONLY_FOR => label,
         "*" => locale.text(msg!("page-thing-all", thing = label, kind = kind_label(locale, kind))),
         _ => locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id))),
     }
@@ -347,7 +366,7 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
     for (selector, field) in fields {
         let value = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
-        let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*");
+        let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*" && kind != ONLY_FOR);
         let group = line.map_or_else(|| selector.to_owned(), |_| format!("{kind}/{id}/address"));
         if let Some((_, thing, lines)) = things.iter_mut().find(|(known, ..)| *known == group) {
             thing.selectors.push(selector.to_owned());

@@ -239,6 +239,9 @@ impl SwarmLoop {
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
             NetworkCommand::Protect { link } => {
                 if let Some((peer, state)) = self.links.of_link(link) {
+                    if let Some(from) = state.called_from.take() {
+                        self.outbox.may(NetworkEvent::Reached { from });
+                    }
                     state.protected = true;
                     state.used = Instant::now();
                     let behaviour = self.swarm.behaviour_mut();

@@ -26,7 +26,7 @@
 //! assert!(any_public(&["/dns/shop.example/tcp/4001".to_owned()]));
 //! ```
 
-use std::time::Duration;
+use std::{net::IpAddr, time::Duration};
 
 use tokio::sync::{mpsc, oneshot};
 
@@ -45,6 +45,7 @@ mod names;
 mod outbox;
 pub mod ports;
 mod reach;
+pub mod router;
 mod streams;
 #[cfg(test)]
 mod tests;
@@ -56,7 +57,7 @@ pub use allod_protocol::{
     step::effect::Channel,
 };
 pub use codec::Received;
-pub use reach::{any_public, only_here};
+pub use reach::{any_public, is_neighbour, only_here};
 
 const fn frame_max_bytes(channel: Channel) -> usize {
     match channel {
@@ -110,6 +111,8 @@ pub enum NetworkEvent {
     Changed,
     /// A peer is connected. `dialled` is set if a dial of ours made the link, and `origin` if the peer called us.
     LinkUp { link: Link, dialled: Option<OutboundId>, origin: Option<Origin> },
+    /// A peer that called us from this public address has proved itself. The event may be dropped under load.
+    Reached { from: IpAddr },
     /// The peer is gone. Failures of its requests may still follow.
     LinkDown { link: Link },
     /// The dial failed at all its addresses.

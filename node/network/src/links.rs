@@ -18,6 +18,8 @@ pub(super) struct LinkState {
     /// Whether the engine was told of this link. While the engine is far behind, strangers are closed unannounced.
     pub(super) announced: bool,
     pub(super) protected: bool,
+    /// The public address from which the peer called us, until it has proved itself.
+    pub(super) called_from: Option<std::net::IpAddr>,
     /// The number of our unanswered requests.
     pub(super) requests: usize,
     /// The number of the peer's unanswered requests.
@@ -55,6 +57,7 @@ impl Links {
             link,
             announced,
             protected: false,
+            called_from: None,
             requests: 0,
             exchanges: 0,
             used: now,

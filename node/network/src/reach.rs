@@ -6,7 +6,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
-use if_addrs::Interface;
+use if_addrs::{IfAddr, Interface};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol};
 
@@ -70,6 +70,26 @@ pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
 /// Whether only this machine reaches it.
 pub(super) fn is_local(address: &Multiaddr) -> bool {
     ip(address).is_some_and(|ip| Reach::of(ip) == Reach::Machine)
+}
+
+/// The IP address of a multiaddr, if it is routed on the internet.
+pub(super) fn public_ip(address: &Multiaddr) -> Option<IpAddr> {
+    ip(address).filter(|ip| Reach::of(*ip) == Reach::World).map(|ip| ip.to_canonical())
+}
+
+/// Whether an address is in one of this machine's own networks. With IPv6, their addresses are public too.
+#[must_use]
+pub fn is_neighbour(address: IpAddr) -> bool {
+    if_addrs::get_if_addrs().unwrap_or_default().iter().any(|own| is_in_network(&own.addr, address))
+}
+
+fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
+    match (own, other) {
+        (IfAddr::V4(own), IpAddr::V4(other)) => own.ip & own.netmask == other & own.netmask,
+        // An address from DHCPv6 has no mask of its own, and a guest network often lies in the same /56.
+        (IfAddr::V6(own), IpAddr::V6(other)) => own.ip.octets()[..7] == other.octets()[..7],
+        _ => false,
+    }
 }
 
 /// Whether nobody on another machine can dial any of these addresses.
@@ -218,6 +238,15 @@ mod tests {
             listening.reverse();
             assert_eq!(routes.best_first(listening), want, "{machine}");
         }
+    }
+
+    #[test]
+    fn a_public_address_in_our_own_network_is_a_neighbour() {
+        let (ip, netmask) = ("2a01:e0a:1:200::5".parse().unwrap(), Ipv6Addr::from_bits(u128::MAX));
+        let own = IfAddr::V6(if_addrs::Ifv6Addr { ip, netmask, prefixlen: 128, broadcast: None });
+        let others = ["2a01:e0a:1:200::6", "2a01:e0a:1:201::6", "2a01:e0a:1:300::5", "203.0.113.9"];
+        assert_eq!(others.map(|other| is_in_network(&own, other.parse().unwrap())), [true, true, false, false]);
+        assert!(is_neighbour([127, 9, 9, 9].into()));
     }
 
     #[test]

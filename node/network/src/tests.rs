@@ -40,6 +40,7 @@ impl std::fmt::Debug for NetworkEvent {
             Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
             Self::Changed => f.write_str("Changed"),
             Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
+            Self::Reached { .. } => f.write_str("Reached"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
             Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
             Self::Request { link, exchange, channel, bytes } => {

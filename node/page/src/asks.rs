@@ -1,7 +1,9 @@
 //! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text};
-use allod_messages::things::{Thing, gather, parts, purpose, selector_label, selectors_of, text_field};
+use allod_messages::things::{
+    Thing, filled_in_at, gather, is_column, is_only_for, parts, purpose, selector_label, selectors_of, text_field,
+};
 use allod_protocol::{
     model::limits::PREVIEW_MAX_VALUES,
     step::command::{AskState, Mode},
@@ -38,7 +40,7 @@ pub fn routes() -> Routes {
 pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
     let value = |selector: &str| {
         let mut found = values.iter().filter(|value| value.selector.as_text() == selector || value.path == selector);
-        if !selector.contains("/*/") {
+        if !is_column(selector) {
             return found.next().cloned();
         }
         let count = found.count();
@@ -121,13 +123,16 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
                         (item(&detail, &mine, place, (thing, *needed), sent))
                     }
                 }
+                @let own = Vec::from_iter(ask.selectors.iter().map(|one| &one.selector).filter(|one| is_only_for(one)));
+                @if !own.is_empty() { (aside(msg!("page-ask-only-for", peer, things = mention_own(&own)))) }
                 @if detail.values.iter().any(|value| is_answer(&value.path)) {
                     (aside("answers-leaving"))
                 }
             }
             @if is_impossible { (remark("reference-on-phone")) } @else { (until(ask, sent)) }
+            (crate::recipients::asked(peer, &ask.recipients))
             (context.section(Section::Lending(&view)).await?)
-            @if let Some(under) = &detail.under { (terms::going_with(under, peer)) }
+            @if let Some(under) = &detail.under { (terms::going_with(under, peer, &ask.recipients)) }
             (remark(say_about("page-ask-may-remember", peer)))
             div.actions {
                 button.counts disabled[is_impossible] { (say("page-ask-lend")) }
@@ -194,9 +199,8 @@ fn item(
 
 /// Whether this is a single field without a value, which the person can type.
 fn is_missing(detail: &AskDetailJson, selector: &str) -> bool {
-    let (kind, id, _) = parts(selector);
     let has_value = detail.values.iter().any(|value| value.selector.as_text() == selector || value.path == selector);
-    kind != "answer" && id != "*" && !has_value
+    parts(selector).0 != "answer" && !is_column(selector) && !has_value
 }
 
 /// A value that may be meant by a missing field, since it is stored under a similar name.
@@ -251,8 +255,9 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     }
     // A part of an address may stay empty. What is typed for a thing that is not ticked is not saved either.
     only.retain(|selector| !is_blank(selector));
+    let asker = context.peer(&detail.ask.peer).await?.id;
     let typed = only.iter().filter(|selector| is_missing(&detail, selector));
-    let typed = Vec::from_iter(typed.map(|selector| ((*selector).to_owned(), sent.one(selector))));
+    let typed = Vec::from_iter(typed.map(|selector| (filled_in_at(selector, &asker), sent.one(selector))));
     if !typed.is_empty() {
         write(&context, &typed, &format!("/asks/{id}")).await?;
     }

@@ -25,12 +25,14 @@ mod offer_file;
 mod offer_form;
 mod payments;
 mod places;
+mod reach;
 mod restart;
 mod review;
 mod search;
 mod selling;
 mod settings;
 mod shop;
+mod staff;
 
 use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups, ZIP_FORMAT,
@@ -84,9 +86,11 @@ impl Features for Computer {
             mailboxes::routes,
             moving::routes,
             payments::routes,
+            reach::routes,
             restart::routes,
             review::routes,
             selling::routes,
+            staff::routes,
         ])
     }
 

@@ -10,6 +10,7 @@ mod calls;
 pub mod concerns;
 pub mod context;
 pub mod document;
+pub mod employee;
 pub mod features;
 mod form;
 mod form_data;
@@ -95,7 +96,11 @@ impl Page {
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the security headers.
     pub fn router(&self) -> Router {
-        let screens: Router = self.features().routes().0.fallback(nothing_there).with_state(self.clone());
+        self.router_of(self.features().routes().router)
+    }
+
+    pub(crate) fn router_of(&self, screens: Router<Self>) -> Router {
+        let screens: Router = screens.fallback(nothing_there).with_state(self.clone());
         // As one service, the screens share a single layer.
         Router::new().fallback_service(screens).layer(from_fn_with_state(self.clone(), localised))
     }

@@ -69,6 +69,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             (term_item("page-may-remember"))
         }
         (downloads(peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
+        (crate::recipients::reached(&context, peer, &context.given(Some(peer)).await?, &selectors))
         (crate::devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
             p { (msg!("page-take-back-keeps", peer, things = mention(&selectors_of(&kept)))) }
@@ -130,6 +131,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         (downloads(peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
+        (crate::recipients::reached(&context, peer, &grants, &what))
         div.actions {
             a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }
             @if !dropped { (link_to(context.here.to_string(), "page-look-again")) }
@@ -140,7 +142,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
 /// The values that a company has, with the selector under which it has them.
 pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
     let selectors = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect_vec();
-    let is_column = |selector: &str| selector.contains("/*/");
+    let is_column = allod_messages::things::is_column;
     let single = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect_vec();
     let mut fields = Vec::new();
     for some in single.chunks(LINES) {
@@ -161,7 +163,7 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
             _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
-                let history = context.all(ReadHistory::new(&selector)).await?;
+                let history = context.all(ReadHistory::new(&field.path)).await?;
                 let then = history.into_iter().filter(|version| Some(version.at) <= lent_at);
                 then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))
             }

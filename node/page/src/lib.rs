@@ -11,6 +11,7 @@ extern crate allod_messages;
 
 mod asks;
 mod breaches;
+mod checks;
 #[cfg(not(target_arch = "wasm32"))]
 mod computer;
 mod devices;
@@ -23,6 +24,7 @@ mod markets;
 mod pairing;
 mod peers;
 mod phone;
+mod recipients;
 mod recovery;
 mod rights;
 mod rules;
@@ -30,6 +32,7 @@ mod screens;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod server;
 mod terms;
+mod threads;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::computer::Computer;

@@ -188,7 +188,7 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
             p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) }
         }
         @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
-        @if !status.is_reached() {
+        @if !status.is_reached() && context.is_owner() {
             (Choice::checkbox("reach", "reach", "yes")
                 .required(true)
                 .titled("page-connect-reach", "page-connect-reach-how"))
@@ -303,7 +303,7 @@ async fn camera(context: PageContext, picture: Bytes) -> Response {
 
 /// Creates an invitation, and redirects to its code.
 async fn show(context: PageContext, sent: FormData) -> PageResult {
-    if sent.one("reach") == "yes" {
+    if sent.one("reach") == "yes" && context.is_owner() {
         context.call(LetOthersReach::new()).await?;
     }
     let invited = context.call(Invite::new().device(sent.has("device"))).await?;

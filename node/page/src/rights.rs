@@ -136,6 +136,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             @if !request.paths.is_empty() {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }
+            @if request.corrects_check() { (bold_line("checked-needs-new")) }
         }
         ol.way {
             li { b { (about("page-request-sent")) } (day(&request.asked)) (quotation(&request.text)) }

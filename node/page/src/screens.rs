@@ -28,6 +28,7 @@ pub fn routes() -> Routes {
         crate::rights::routes,
         crate::rules::routes,
         crate::terms::routes,
+        crate::threads::routes,
         today::routes,
         agenda::routes,
         happened::routes,

@@ -2,12 +2,13 @@
 //!
 //! Every web site and every program on this computer can reach a local port. So the page has an unguessable host name
 //! and its own port, both kept in `page.toml`. A visitor needs a one-time link from `allod open`, and `auth` checks
-//! each request first.
+//! each request first. A company may also serve it to its employees, whose requests `staff` checks.
 
 pub(crate) mod auth;
 pub(crate) mod first_visit;
 mod notices;
 mod shards;
+mod staff;
 mod upload;
 
 use std::{

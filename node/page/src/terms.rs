@@ -2,8 +2,9 @@
 
 use allod_api::{
     AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, DeclineAsk, Enforcement, ListGrants,
-    ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowProposal,
-    ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url, needs_letter,
+    ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, RecipientJson, SetDefaultTerms, ShowAsk,
+    ShowProposal, ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url,
+    needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -247,6 +248,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         (back("/terms", "terms-page"))
         div.top { h1 { (msg!(one.standing(), peer = mentioned(&one.who))) } p.lead { (locale().day(&one.at)) } }
         (numbered(&one.clauses))
+        (crate::recipients::reached(&context, &one.who, loans.iter().filter(|loan| !loan.is_held()), &[]))
         @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
         (machine_lines(one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
@@ -381,15 +383,21 @@ fn is_unsigned(under: &TermsChoiceJson) -> bool {
 
 /// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms` offers the basic
 /// ones.
-pub fn going_with(under: &TermsChoiceJson, peer: &str) -> Markup {
+pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJson]) -> Markup {
     let is_basic = under.state == TermsState::BuiltIn;
+    let names = || crate::recipients::names(recipients);
+    // Such a loan goes under the second built-in agreement. Signed terms keep their words, and get an exception.
+    let is_eased = |clause: &ClauseJson| is_basic && !recipients.is_empty() && clause.clause == "no-sharing";
+    let said =
+        |clause| if is_eased(clause) { say(msg!("recipients-clause", names = names())) } else { sentence(clause) };
     html! {
         div {
             (folded(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {
-                (numbered(&under.clauses))
+                ol.terms { @for clause in &under.clauses { (term_item(said(clause))) } }
                 p { (bold("terms-page-broken")) " " (say_about("terms-page-broken-then", peer)) }
             }))
             @if !is_basic { (bold_line(msg!(under.standing(), peer))) }
+            @if !is_basic && !recipients.is_empty() { p { (msg!("recipients-exception", peer, names = names())) } }
             @if is_unsigned(under) {
                 (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)
                     .titled(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))

@@ -35,7 +35,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-start", "open demo init run status stop lock unlock service doctor"),
     ("help-group-data", "me set get list history remove search query insights payments documents answers"),
     ("help-group-files", "import imports collect mail export"),
-    ("help-group-connect", "invite accept invitations peers sync forget domain market markets"),
+    ("help-group-connect", "invite accept invitations peers message messages sync forget domain market markets"),
     ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
     ("help-group-watch", "access used log watch breaches"),
     ("help-group-rights", "companies rights terms agreements receipt"),
@@ -44,7 +44,7 @@ const HEADINGS: [Group; 11] = [
     ("help-group-tools", "agent mcp completions man"),
     (
         "help-group-company",
-        "code customers customer-list downloads breach intents offers review keys systems mirror store",
+        "reach code customers downloads recipients breach intents offers review staff audit keys systems mirror store",
     ),
 ];
 

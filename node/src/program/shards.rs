@@ -14,20 +14,8 @@ const NAMING: [&str; 11] =
 /// The beginnings of the ids that [`FindShard`] finds.
 const FOUND: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
-const OF_ONE_SHARD: [&str; 12] = [
-    "peers",
-    "grants",
-    "asks",
-    "used",
-    "access",
-    "agreements",
-    "log",
-    "watch",
-    "list",
-    "export",
-    "import",
-    "customer-list",
-];
+const OF_ONE_SHARD: [&str; 11] =
+    ["peers", "grants", "asks", "used", "access", "agreements", "log", "watch", "list", "export", "import"];
 
 /// What a command names, with its subcommands.
 fn named(matches: &ArgMatches) -> Vec<&str> {

@@ -89,7 +89,8 @@ fn explain(error: &clap::Error, help: &str) -> Message {
             let facts = facts.with("verb", of(ContextKind::InvalidSubcommand));
             match of(ContextKind::SuggestedSubcommand) {
                 nearest if nearest.is_empty() => msg!("cli-unknown-verb", ..facts),
-                nearest => msg!("cli-unknown-verb-near", nearest, ..facts),
+                // Clap names the most similar one last.
+                all => msg!("cli-unknown-verb-near", nearest = all.rsplit(", ").next().unwrap_or_default(), ..facts),
             }
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {

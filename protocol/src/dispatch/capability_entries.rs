@@ -2,7 +2,7 @@
 
 use crate::{
     dispatch::kinds::Body,
-    exchanges::breach,
+    exchanges::{breach, threads},
     model::id::GrantId,
     peer::{
         capabilities::{self, Capabilities},
@@ -64,8 +64,12 @@ impl EntryHandler for Speaks {
 
 impl EntryHandler for Notice {
     type Row = ();
-    const LINES: Lines =
-        &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
+    const LINES: Lines = &[
+        ("log-too-old", &["seq"]),
+        ("log-dropped", &["seq"]),
+        ("log-message-dropped", &[]),
+        ("log-breach", &["selectors", "text"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
@@ -77,12 +81,14 @@ impl EntryHandler for Notice {
             Capabilities { too_old: Some(tx.wall()), ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
         }
         watch_event::of_peer(tx, peer, "notice");
+        threads::heard(tx, peer.id, said.body())?;
         Ok(breach::heard(tx, peer, said.body())?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(match self {
             Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
+            Self::Dropped { kind: threads::Said::KIND, .. } => LogLine::new("log-message-dropped"),
             Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),
             Self::Breach { touched, text, .. } => names.of_grants("log-breach", touched)?.fact("text", text),
         })

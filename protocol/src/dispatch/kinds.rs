@@ -118,6 +118,7 @@ kinds! {
     32 => Withdrawn(crate::exchanges::offers::Withdrawn),
     33 => Chosen(crate::exchanges::offers::Chosen),
     34 => Device(crate::exchanges::devices::DeviceEntry),
+    35 => Said(crate::exchanges::threads::Said),
     #[cfg(test)]
     9_000 => Greeted(crate::dispatch::test_versions::Greeted),
 }

@@ -12,6 +12,7 @@ use super::{Live, waits::Telling};
 use crate::{
     exchanges::rekey,
     model::{
+        audit::Actor,
         id::RelationshipId,
         path::{Path, Selector},
         purpose::Purpose,
@@ -27,19 +28,21 @@ use crate::{
     record,
     sharing::{
         agent,
-        agreement::built_in,
+        agreement::is_built_in,
         ask::{self, Ask},
-        delivery, gift, give_back,
+        audit, delivery, gift, give_back,
         grant::{Grant, Terms},
         grant_history,
         lending::{give, split},
-        reading, suspended,
+        reading,
+        staff::Login,
+        suspended,
         terms::{AgreementId, choice::agreement_for},
     },
     step::{
         command::{
             self, AnyCommand, Command, FieldView, GrantView, GrantedView, Hindrance, ImportPage, Lending, Listing,
-            Mode, PeerState, PeerView, Ticket,
+            Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -74,7 +77,24 @@ impl Live {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
+        if self.settings.kind == NodeKind::Vendor {
+            tx.audit.actor.get_or_insert_with(Actor::default);
+        }
         let output = match command {
+            AnyCommand::By(mut actor, command) => {
+                // Each command is checked, so a form that was begun before a login was removed does nothing.
+                if let Some(id) = actor.login_id() {
+                    actor.name = Login::working(tx, id)?.name;
+                }
+                tx.audit.actor = Some(actor);
+                return self.command(tx, ticket, *command);
+            }
+            AnyCommand::ReadAudit { customer, by, page } => {
+                // A step that is refused writes nothing, and would lose the lines that wait.
+                audit::list(tx, customer.as_deref(), by.as_deref(), &command::Page { limit: 0, ..page.clone() })?;
+                self.audit.write(tx)?;
+                command::ReadAudit::output(audit::list(tx, customer.as_deref(), by.as_deref(), &page)?)
+            }
             AnyCommand::Task(task) => return self.task(tx, ticket, task),
             AnyCommand::WithAnswers(answers, command) => {
                 record::answers::fix(tx, answers)?;
@@ -351,7 +371,7 @@ impl Live {
         let (row, answers) = self.lend(tx, relationship, terms)?;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
-            signed: (row.agreement != built_in()).then(|| AgreementId::of(&row.agreement).long()),
+            signed: (!is_built_in(&row.agreement)).then(|| AgreementId::of(&row.agreement).long()),
             mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),

@@ -37,6 +37,7 @@ const TIMERS: &[(Runs, Left, Work)] = &[
     (Runs::EveryTick, |live, now| running(live.first_word.next_at(), now), Live::release_reads),
     (Runs::EveryTick, |live, now| running(live.next_renewal, now), Live::renew_heads),
     (Runs::WhenDue, |live, now| running(live.uses.due_at(), now), Live::write_uses),
+    (Runs::WhenDue, |live, now| running(live.audit.due_at(), now), |live, tx| Ok(live.audit.write(tx)?)),
     (Runs::WhenDue, |live, now| wall(live.ends_at, now), Live::meet_deadlines),
     (Runs::EveryTick, |live, _| at_once(live.hints_stale), Live::refresh_hints),
     (Runs::WhenDue, |live, now| running(Some(live.next_rekey), now), Live::rekey_and_report),

@@ -120,6 +120,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
     crate::exchanges::wishes::closed(tx, relationship)?;
+    crate::exchanges::threads::recall(tx, relationship)?;
     if !was_closed {
         crate::exchanges::devices::blocked_there(tx, relationship)?;
     }

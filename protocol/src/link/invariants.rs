@@ -11,7 +11,7 @@
 //! cost of opening one or two. A violation panics, so the process ends before anything is written, sent or answered.
 
 use crate::{
-    exchanges::{devices, offers::PeerWish, rights::parcel},
+    exchanges::{devices, offers::PeerWish, rights::parcel, threads},
     model::id::{GrantId, LogId, RelationshipId},
     peer::{
         case::Case,
@@ -148,6 +148,10 @@ pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64)
         && let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)?
     {
         return Ok(is_linked);
+    }
+    if flight.is_none() && threads::is_said_in(tx, peer, sequence)? {
+        // While values are paused, the reader may be a thief with a backup.
+        return Ok(relationship.frozen.is_none() && relationship.doubts.paused_until.is_none());
     }
     let flight = flight.expect("I1: something would leave under no grant");
     Ok(lends(tx, relationship.id, flight.grant)?.is_active(tx.wall()))

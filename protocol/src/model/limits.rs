@@ -67,6 +67,10 @@ pub const BOXES_A_DAY: u64 = 500;
 pub const MARKET_SCALE_MAX: u32 = 16;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
+/// The recipients of one purpose, ask or grant. A person has to read them all before saying yes.
+pub const RECIPIENTS_MAX: usize = 8;
+/// The selectors that one recipient gets.
+pub const RECIPIENT_SELECTORS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
 /// Most cells in one `Cells` entry.
@@ -223,6 +227,12 @@ pub const RECALL_MAX_BYTES: usize = 16_000;
 pub const KEPT_AHEAD_MAX: u64 = 64;
 /// Or once they have this size.
 pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
+/// The messages that we write to one peer in a day.
+pub const MESSAGES_SENT_A_DAY: u32 = 50;
+/// Our messages that wait for one peer. With [`KEPT_AHEAD_MAX`] they leave room for values and for a revocation.
+pub const MESSAGES_WAITING_MAX: usize = 20;
+/// A peer's messages that are stored or answered in a day. An honest one stays below: what waited, and two of its days.
+pub const MESSAGES_HEARD_A_DAY: u32 = 200;
 /// The most devices that are linked or wait to be.
 pub const DEVICES_MAX: usize = 8;
 /// The loans that a device lists to another, by their encoded size. That is about 800 loans of an address.

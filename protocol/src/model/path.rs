@@ -17,6 +17,10 @@ pub const ID_FIELD: &str = "id";
 /// The suffix of the field that holds the criteria of a concluded field.
 pub const CONCLUDED: &str = ".concluded";
 
+/// The kind of what a person fills in for one company alone. A record's id is that of the relationship, and the company
+/// asks for `only_for/*/NAME`.
+pub const ONLY_FOR: &str = "only_for";
+
 /// Why a text is not a path.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PathError {
@@ -298,6 +302,12 @@ impl Selector {
             Self::Field(field) => field == path,
             Self::Column { kind, field } => *kind == path.record.kind && *field == path.field,
         }
+    }
+
+    /// Whether it names one record of the kind [`ONLY_FOR`]. Those are only asked for and lent under a `*`.
+    #[must_use]
+    pub fn names_one_companys_record(&self) -> bool {
+        matches!(self, Self::Field(path) if path.record.kind.as_str() == ONLY_FOR)
     }
 
     /// The kind that it selects from.

@@ -167,10 +167,24 @@ refusals! {
     /// `word` is empty if no scope was named.
     BadScope { word: Text } = "keys-bad-scope", Usage;
     TooManyKeys { most: Number } = "keys-too-many", Conflict;
+    /// The name or the password is wrong, or the login was removed or is turned off.
+    LoginRefused { } = "staff-refused", Unauthorized;
+    NoLogin { name: Text } = "staff-unknown", NotFound;
+    LoginExists { name: Text } = "staff-exists", AlreadyExists;
+    BadLoginName { most: Number } = "staff-bad-name", Usage;
+    TooManyLogins { most: Number } = "staff-too-many", Conflict;
+    BadAuditCursor { } = "audit-bad-cursor", Usage;
     /// The text is not the whole id of a customer.
     NoPerson { id: Text } = "gateway-no-person", NotFound;
     TooManyDownloads { most: Number } = "downloads-too-many", Conflict;
     NothingToDownload { } = "downloads-nobody", NotFound;
+    BadRecipientName { most: Number } = "recipient-bad-name", Usage;
+    BadRecipientSite { } = "recipient-bad-site", Usage;
+    BadRecipientSelection { most: Number } = "recipient-bad-selection", Usage;
+    TooManyRecipients { most: Number } = "recipient-too-many", Usage;
+    NoRecipient { name: Text } = "recipient-unknown", NotFound;
+    RecipientNotNamed { name: Text } = "recipient-not-named", NoGrant;
+    BadCheck { } = "checked-malformed", Usage;
     /// The text is no cursor of a feed.
     BadCursor { } = "feed-bad-cursor", Usage;
     /// The cursor is from before a restore, or from another company's feed.
@@ -286,6 +300,12 @@ refusals! {
     NothingToLendAgain { peer: Text } = "rules-nothing-lent", NoGrant;
     /// A notice of a breach lacks its selectors or its text, or begins in the future.
     BadBreach { } = "watching-bad-breach", Usage;
+    EmptyMessage { } = "threads-empty", Usage;
+    MessageToEverybody { } = "threads-everybody", Usage;
+    /// We have written the day's number of messages to this peer.
+    TooManyMessages { peer: Text, most: Number } = "threads-too-many", Conflict;
+    /// As many messages wait for this peer as may.
+    MessagesWait { peer: Text, most: Number } = "threads-too-many-wait", Conflict;
     /// The ask is not open.
     AskIsOver { id: Text, state: Text } = "ask-is-over", Conflict;
     /// The ask came from us, and only the other side can answer it.
@@ -370,6 +390,7 @@ refusals! {
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
+    OnlyForByName { name: Text } = "only-for-by-name", Usage;
     /// A computed answer can't be written or removed.
     AnswersAreComputed { } = "answers-are-computed", Usage;
     /// Computed answers can't be selected by `*`.

@@ -16,7 +16,7 @@ use crate::model::{
     value::Type,
 };
 
-const FILES: [&str; 12] = [
+const FILES: [&str; 13] = [
     include_str!("../../schemas/contact.v1.toml"),
     include_str!("../../schemas/identity.v1.toml"),
     include_str!("../../schemas/address.v1.toml"),
@@ -29,6 +29,7 @@ const FILES: [&str; 12] = [
     include_str!("../../schemas/event.v1.toml"),
     include_str!("../../schemas/order.v1.toml"),
     include_str!("../../schemas/health.v1.toml"),
+    include_str!("../../schemas/check.v1.toml"),
 ];
 
 static BUILT_IN: LazyLock<Vec<Schema>> = LazyLock::new(|| {
@@ -237,7 +238,8 @@ mod tests {
                 "document.v1",
                 "event.v1",
                 "order.v1",
-                "health.v1"
+                "health.v1",
+                "check.v1"
             ]
         );
         for schema in Schema::all() {

@@ -12,13 +12,15 @@ use crate::{
     peer::{
         about::{self, Origin},
         chosen::{Chosen, normalised},
+        naming::{SetAccount, SetCustomer},
         relationship::Relationship,
     },
-    record,
+    record::{self, RecordRow},
     sharing::{feed::Head, reassign},
     step::{
         command::{PeerState, Whose},
-        store::StoreResult,
+        store::{StoreFault, StoreResult},
+        table::Key,
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -61,6 +63,68 @@ fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> StepResult<()> {
     let marked = reassign::records(tx, links, &[])?;
     tx.marked.extend(marked);
     Ok(())
+}
+
+/// Up to `most` of the records about one customer whose index entries lie below this key.
+pub(crate) fn rows_among(tx: &Tx<'_>, among: &Key, most: usize) -> StoreResult<Vec<RecordRow>> {
+    let mut rows = Vec::new();
+    for (key, _) in tx.scan_raw(among, None, most)? {
+        let row = tx.packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
+        rows.push(row.ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?);
+    }
+    Ok(rows)
+}
+
+/// A label that can serve as a customer's number, with its new value.
+#[derive(Debug)]
+pub enum Label {
+    Account(Option<String>),
+    Customer(Option<String>),
+}
+
+/// Changes a label of a customer. Its output is their id, and the number whose records are now to be linked to them.
+///
+/// If they lose their number, the records that carry it are unlinked in the same step, since it may have been a typo.
+/// Those that were given to them stay, and so do all records of a customer who has left.
+#[derive(Debug)]
+pub struct Renumber {
+    pub peer: String,
+    pub label: Label,
+}
+
+impl Task for Renumber {
+    type Output = (RelationshipId, Option<String>);
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let Relationship { id, state, .. } = Relationship::named(tx, &self.peer)?;
+        let (before, peer) = (Chosen::of(tx, id)?.number(), id.long());
+        let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
+        let typed = typed.as_deref().map(normalised);
+        match self.label {
+            Label::Account(account) => SetAccount { peer, account }.run(tx)?,
+            Label::Customer(customer) => SetCustomer { peer, customer }.run(tx)?,
+        };
+        let now = Chosen::of(tx, id)?;
+        let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;
+        if let Some(lost) = before.as_deref().filter(|_| is_lost) {
+            unlink(tx, id, lost)?;
+        }
+        let number = now.number();
+        let is_named = number != before || number == typed;
+        Ok((id, number.filter(|_| is_named)))
+    }
+}
+
+fn unlink(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> StepResult<()> {
+    let mut links = Vec::new();
+    for row in rows_among(tx, &Key::all_among(person), usize::MAX)? {
+        let carried = record::present_in(tx, &row, &FieldName::known(NUMBER))?;
+        let carries_it = carried.is_some_and(|carried| normalised(&carried.value.to_string()) == number);
+        if carries_it && about::given(tx, &row.path())?.is_empty() {
+            links.push((row.path(), Whose::Nobody));
+        }
+    }
+    apply(tx, &links)
 }
 
 /// Finds the customer of each number, where exactly one has it. A person's home refuses.

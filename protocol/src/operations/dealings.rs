@@ -4,13 +4,14 @@ use std::cmp::Reverse;
 
 use crate::{
     exchanges::rights::{self, Request},
-    model::id::RelationshipId,
+    model::{id::RelationshipId, path::Kind},
+    operations::customer_list::{NUMBER, rows_among},
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     record::{self, RecordRow},
     sharing::{ask::Ask, systems::System, terms},
     step::{
         command::{AskView, FieldView, Page},
-        store::{StoreFault, StoreResult},
+        store::StoreResult,
         table::Key,
         task::Task,
         tx::{StepResult, Tx},
@@ -32,6 +33,8 @@ pub struct Dealings {
     pub proposals: Vec<terms::View>,
     /// The fields of each of the 20 records about this customer that changed last, among those that were counted.
     pub records: Vec<Vec<FieldView>>,
+    /// The fields of the company's contact record about this customer. It is empty if there is none.
+    pub contact: Vec<FieldView>,
     /// How many records are about this customer. Counting stops at [`RECORDS_COUNTED`].
     pub record_count: u64,
     /// The systems for which the confirmation of a purge waits.
@@ -49,6 +52,7 @@ impl Task for DealingsWith {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Dealings> {
         let peer = Relationship::named(tx, &self.0)?;
+        crate::sharing::audit::note_deed(tx, peer.id, crate::model::audit::Deed::Opened);
         let mut asks = Ask::with(tx, peer.id)?;
         asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
         let asks = asks.into_iter().take(LISTED_MAX).map(|ask| ask.shown_in(peer.state).view(&peer.petname)).collect();
@@ -69,6 +73,7 @@ impl Task for DealingsWith {
             requests,
             proposals,
             records: records.collect::<Result<_, _>>()?,
+            contact: contact(tx, peer.id)?,
             record_count: rows.len() as u64,
             waits_for: waits_for(tx, peer.id)?,
             sharing_number: holders.iter().filter(|holder| **holder != peer.id).count() as u64,
@@ -78,13 +83,18 @@ impl Task for DealingsWith {
 
 /// The records about a customer, the last changed first.
 fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<RecordRow>> {
-    let mut rows = Vec::<RecordRow>::new();
-    for (key, _) in tx.scan_raw(&Key::all_among(peer), None, RECORDS_COUNTED)? {
-        let row = tx.packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
-        rows.push(row.ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?);
-    }
+    let mut rows = rows_among(tx, &Key::all_among(peer), RECORDS_COUNTED)?;
     rows.sort_by_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));
     Ok(rows)
+}
+
+/// Of several contacts about one customer, the first that carries a customer number stands for them.
+fn contact(tx: &Tx<'_>, peer: RelationshipId) -> StepResult<Vec<FieldView>> {
+    let kind = tx.kind_tag(&Kind::parse("contact").expect("it is a kind"));
+    let rows = rows_among(tx, &Key::kind_among(Some(peer), kind), RECORDS_COUNTED)?;
+    let lacks_number = |row: &RecordRow| row.fields.iter().all(|field| field.name.as_str() != NUMBER);
+    let first = rows.iter().min_by_key(|row| (lacks_number(row), &row.id));
+    first.map_or(Ok(Vec::new()), |row| record::fields(tx, &row.path()))
 }
 
 fn waits_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<String>> {

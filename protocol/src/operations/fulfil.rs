@@ -25,12 +25,12 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    operations::customer_list,
+    operations::{checks::CHECK, customer_list},
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     record::{self, SOURCE_TYPED, labels::Labels},
     sharing::{give_back, grant::Grant, systems::System},
     step::{
-        command::{Gone, Whose},
+        command::{Gone, Recipient, Whose},
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -57,6 +57,8 @@ pub struct Plan {
     pub systems: Vec<SystemOutcome>,
     /// The systems that have not.
     pub waiting_for: Vec<String>,
+    /// For an erasure or a correction: those who were handed lent values, and have to be told (GDPR, Article 19).
+    pub recipients: Vec<Recipient>,
     give: Vec<Item>,
     /// Each record with the fields to erase. `None` erases the whole record.
     erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
@@ -69,6 +71,10 @@ impl Plan {
         let Parts { given, waiting_for } = Parts::of(tx, request)?;
         let (systems, theirs): (Vec<_>, Vec<_>) = given.into_iter().unzip();
         let mut plan = Self { systems, waiting_for, ..Self::default() };
+        if matches!(request.body.right, Right::Erase | Right::Rectify) {
+            let held = Grant::with(tx, peer.id)?.into_iter().filter(|grant| !grant.is_ours());
+            plan.recipients.extend(held.flat_map(|grant| grant.recipients).filter(|one| one.passed_at.is_some()));
+        }
         if !request.body.right.is_about_records() {
             return Ok(Self { is_only_words: true, ..plan });
         }
@@ -207,6 +213,12 @@ impl Plan {
 
     fn correct(&mut self, own: &[Holding], items: Vec<Item>, keep: &[String]) {
         let mut found: Vec<Correction> = Vec::new();
+        // Only a new check changes a result. Otherwise the customer's own word would stand beside the issuer's name.
+        let (checks, items): (Vec<_>, Vec<_>) =
+            items.into_iter().partition(|item| item.path.record.kind.as_str() == CHECK);
+        for some in checks.chunk_by(|one, next| one.path.record == next.path.record) {
+            count(&mut self.outcome.kept, &some[0].path.record.kind, false, some.iter().map(|one| &one.path.field));
+        }
         for Item { path, value: new, .. } in items {
             match holdings::meant(own, &path) {
                 Some((path, old)) => found.push(Correction { path, old: Some(old), new }),

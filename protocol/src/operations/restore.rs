@@ -77,6 +77,7 @@ impl Incarnation {
             }
         }
         crate::exchanges::rights::parcel::recall(tx, relationship.id)?;
+        crate::exchanges::threads::recall(tx, relationship)?;
         // The two statements settle what is open, and what is still wanted is sent again.
         Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
         self.former.push(FormerLog { log: own.log, sent: true, next: own.next, last: own.last });

@@ -1,10 +1,11 @@
-//! A company's review of its keys, counter codes and systems after a restore.
+//! A company's review of its keys, logins, counter codes and systems after a restore.
 
 use crate::{
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{pairing::code::CodeRow, unreviewed::Unreviewed},
     sharing::{
         api_keys::{self, ApiKey},
+        staff::{Login, ProxySecret},
         systems::{self, System},
     },
     step::{
@@ -23,15 +24,18 @@ pub struct Waiting {
     /// The systems that are known, while the company has not said that these are all.
     pub systems: Option<Vec<String>>,
     pub keys: Vec<ApiKey>,
+    pub logins: Vec<Login>,
     /// Each code with the time when it was made.
     pub codes: Vec<(CodeId, Timestamp)>,
 }
 
-/// Turns off all keys and codes of a company's restored home, and holds its confirmations of purges.
+/// Turns off all keys, logins and codes of a company's restored home, and holds its confirmations of purges.
 pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
-    Unreviewed { systems: true, ids: keys.chain(codes).collect() }.save(tx);
+    let logins = Login::all(tx)?.into_iter().map(|login| login.id.into());
+    Unreviewed { systems: true, ids: keys.chain(codes).chain(logins).collect() }.save(tx);
+    tx.delete(&ProxySecret::key());
     Ok(())
 }
 
@@ -42,7 +46,8 @@ pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
     let mut keys = api_keys::all(tx)?;
     keys.retain(|key| row.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
     let codes = CodeRow::in_use(tx)?.into_iter().filter(|code| row.has(code.id)).map(|code| (code.id, code.made));
-    Ok(Waiting { systems: row.systems.then(|| names.collect()), keys, codes: codes.collect() })
+    let logins = Login::all(tx)?.into_iter().filter(|login| row.has(login.id)).collect();
+    Ok(Waiting { systems: row.systems.then(|| names.collect()), keys, logins, codes: codes.collect() })
 }
 
 /// Lists what waits for the review.
@@ -57,8 +62,8 @@ impl Task for List {
     }
 }
 
-/// Turns one key or code on again, by the beginning of its id. With [`SYSTEMS`] it says that their list is complete.
-/// The output is what still waits.
+/// Turns one key, login or code on again, by the beginning of its id. With [`SYSTEMS`] it says that their list is
+/// complete. The output is what still waits.
 #[derive(Debug)]
 pub struct Approve(pub String);
 
@@ -67,8 +72,9 @@ impl Task for Approve {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
-        let (mut row, Waiting { keys, codes, .. }) = (Unreviewed::of(tx)?, waiting(tx)?);
+        let (mut row, Waiting { keys, logins, codes, .. }) = (Unreviewed::of(tx)?, waiting(tx)?);
         let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
+        let keys = keys.chain(logins.iter().map(|login| (login.id.long(), login.id.into())));
         let mut fitting: Vec<(String, [u8; 16])> =
             keys.chain(codes.iter().map(|(code, _)| (code.long(), (*code).into()))).collect();
         let has_letters = self.0.split_once('-').is_some_and(|(_, letters)| !letters.is_empty());

@@ -26,6 +26,8 @@ pub struct Scanned<'a> {
     pub fields: Vec<ScannedField<'a>>,
     /// Whether it is a company's record about one customer or about everybody.
     pub is_linked: bool,
+    /// The customer whom it is about.
+    pub customer: Option<RelationshipId>,
     /// Who gave some of it unasked.
     pub giver: Option<RelationshipId>,
 }
@@ -69,7 +71,7 @@ pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned
         let (kind, id) = (path.kind.as_str(), path.id.as_str());
         match record::row_of(tx, path)? {
             Some(row) => long_bytes += lend(tx, &row, visit)?,
-            None => visit(&Scanned { kind, id, fields: Vec::new(), is_linked: false, giver: None }),
+            None => visit(&Scanned { kind, id, fields: Vec::new(), is_linked: false, customer: None, giver: None }),
         }
     }
     Ok(records.len())
@@ -92,7 +94,9 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
         giver = giver.or(its_giver);
         fields.push(ScannedField { name: field.name.as_str(), value, at: field.at, source: &field.source, waits });
     }
-    let is_linked = matches!(about::whose(tx, &path)?, Whose::Everybody | Whose::Peer(_));
-    visit(&Scanned { kind: row.kind.as_str(), id: row.id.as_str(), fields, is_linked, giver });
+    let whose = about::whose(tx, &path)?;
+    let customer = if let Whose::Peer(customer) = whose { Some(customer) } else { None };
+    let is_linked = customer.is_some() || whose == Whose::Everybody;
+    visit(&Scanned { kind: row.kind.as_str(), id: row.id.as_str(), fields, is_linked, customer, giver });
     Ok(long_bytes)
 }

@@ -17,7 +17,7 @@ use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{about, domain, markets, pairing::code},
-    sharing::{api_keys, mirror, systems},
+    sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
         shared::{self, Membership, Sort},
         store::StoreResult,
@@ -29,7 +29,9 @@ use crate::{
 
 const SORTS: &[Sort] = &[
     systems::SHARED,
+    recipients::SHARED,
     api_keys::SHARED,
+    staff::SHARED,
     domain::SHARED,
     mirror::SHARED,
     markets::SHARED,

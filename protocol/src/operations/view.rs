@@ -34,12 +34,12 @@ use crate::{
         ask::Ask,
         delivery, gift,
         grant::{Ended, Grant, hex},
-        suspended,
+        suspended, usage,
     },
     step::{
         command::{
             AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing, Missing,
-            Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Via, Whose,
+            Page, PeerState, PeerView, Purge, Recipient, Unconfirmed, Untold, Via, Whose,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -57,6 +57,9 @@ pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'stati
 /// The lines that belong to no kind of entry.
 const LINES: Lines = &[
     ("log-mailbox", &["name"]),
+    ("log-granted-naming", &["selectors", "purpose", "mode", "recipients"]),
+    ("log-passed", &["selectors", "recipients"]),
+    ("log-purged-naming", &["selectors", "recipients"]),
     ("log-gift", &["selectors"]),
     ("log-gift-stopped", &["selectors"]),
     ("log-gift-refused", &["selectors"]),
@@ -327,7 +330,7 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
 /// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
 /// is listed.
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
-    let whose = about::whose(tx, &path.record)?;
+    let whose = about::audience(tx, &path.record)?;
     let mut all = Vec::new();
     for grant in Grant::all(tx)?.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
         if grant.direction == Direction::Held || may_have_gone(tx, whose, &grant, path)? {
@@ -494,6 +497,19 @@ fn entry(
     let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
     if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
         (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
+        let is_concerned = |one: &&Recipient| one.selectors.iter().any(|own| selectors.contains(&own.text()));
+        let named = Vec::from_iter(grant.recipients.iter().filter(is_concerned).map(|one| one.name.as_str()));
+        let naming = match id {
+            _ if named.is_empty() => None,
+            "log-granted" => Some(("log-granted-naming", named.join(", "))),
+            "log-purged" => Some(("log-purged-naming", named.join(", "))),
+            "log-used" => usage::passed_to(tx, relationship.id, log, seq)?.map(|name| ("log-passed", name)),
+            _ => None,
+        };
+        if let Some((line, recipients)) = naming {
+            id = line;
+            facts.push(("recipients", recipients));
+        }
     }
     let ask = match body {
         Body::Granted(granted) => granted.ask,

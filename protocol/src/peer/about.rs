@@ -4,6 +4,8 @@
 //! people. There, no selector gives one peer's record to another, a `*` covers the records about its borrower or about
 //! everybody, and a record about nobody is lent only by name. All lending checks this with [`Whose::goes_to`] for one
 //! record, or `record::covered` for a `*`.
+//!
+//! In any home, a record of the kind [`ONLY_FOR`] goes to one peer alone: see [`audience`].
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +13,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{self, RelationshipId, SHOWN_LETTERS},
-        path::{FieldName, FieldPath, RecordPath},
+        path::{FieldName, FieldPath, ONLY_FOR, RecordPath},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -77,6 +79,14 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
         return Ok(Whose::Ours);
     }
     Ok(of_row(tx.get(&Key::about(tx.record_tag(record)))?))
+}
+
+/// To whom a record may go. That follows from whom it is about, unless it was filled in for the peer that its id names.
+pub(crate) fn audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
+    if record.kind.as_str() == ONLY_FOR {
+        return Ok(RelationshipId::whole(record.id.as_str()).map_or(Whose::Nobody, Whose::Peer));
+    }
+    whose(tx, record)
 }
 
 /// Whom a company's record was about before this step.

@@ -37,10 +37,11 @@ pub(crate) enum Budget {
     Requests,
     SpareKeys,
     UseReports,
+    Messages,
 }
 
 #[derive(Default, Serialize, Deserialize)]
-struct SpentRow([u64; 6]);
+struct SpentRow([u64; 7]);
 
 impl Coded for SpentRow {}
 

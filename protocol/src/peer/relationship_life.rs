@@ -84,6 +84,7 @@ impl Relationship {
         tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));
+        tx.delete(&Key::thread(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.erased(self.id);
         Ok(())

@@ -14,7 +14,7 @@ use crate::{
 pub(crate) struct Unreviewed {
     /// The list of systems may be incomplete, so no purge is confirmed.
     pub(crate) systems: bool,
-    /// The gateway's keys and the counter codes that are off.
+    /// The gateway's keys, the logins and the counter codes that are off.
     pub(crate) ids: Vec<[u8; 16]>,
 }
 

@@ -1,6 +1,6 @@
-//! The built-in agreement, which applies when no terms are named (docs/PROTOCOL.md §4.4).
+//! The two built-in agreements, one of which applies when no terms are named (docs/PROTOCOL.md §4.4).
 //!
-//! The text is the same for everybody. A grant names the hash of its agreement, and every cell is bound to that hash.
+//! The texts are the same for everybody. A grant names the hash of its agreement, and every cell is bound to that hash.
 
 use allod_crypto::sha256;
 
@@ -11,9 +11,38 @@ pub const BUILT_IN_EN: &str = include_str!("../../agreements/built-in.v1.en.txt"
 /// The built-in agreement in French.
 pub const BUILT_IN_FR: &str = include_str!("../../agreements/built-in.v1.fr.txt");
 
-/// The hash of the built-in agreement. It covers both texts, so that neither can be changed alone.
+/// The built-in agreement of a loan that names recipients, in English and in French.
+const WITH_RECIPIENTS: [&str; 2] = [
+    include_str!("../../agreements/with-recipients.v1.en.txt"),
+    include_str!("../../agreements/with-recipients.v1.fr.txt"),
+];
+
+/// A hash covers both texts, so that neither can be changed alone.
+fn hash_of([english, french]: [&str; 2]) -> Hash {
+    let length = u32::try_from(english.len()).expect("a page of text").to_le_bytes();
+    sha256(&[b"allod/agreement/1", &length, english.as_bytes(), french.as_bytes()])
+}
+
+/// The hash of the built-in agreement.
 #[must_use]
 pub fn built_in() -> Hash {
-    let length = u32::try_from(BUILT_IN_EN.len()).expect("a page of text").to_le_bytes();
-    sha256(&[b"allod/agreement/1", &length, BUILT_IN_EN.as_bytes(), BUILT_IN_FR.as_bytes()])
+    hash_of([BUILT_IN_EN, BUILT_IN_FR])
+}
+
+/// The hash of the built-in agreement of a loan that names recipients.
+#[must_use]
+pub fn with_recipients() -> Hash {
+    hash_of(WITH_RECIPIENTS)
+}
+
+/// The English and the French text of the agreement with this hash, if it is a built-in one.
+#[must_use]
+pub fn texts(hash: &Hash) -> Option<[&'static str; 2]> {
+    [[BUILT_IN_EN, BUILT_IN_FR], WITH_RECIPIENTS].into_iter().find(|texts| hash_of(*texts) == *hash)
+}
+
+/// Whether this is one of the two agreements that nobody signs.
+#[must_use]
+pub fn is_built_in(hash: &Hash) -> bool {
+    texts(hash).is_some()
 }

@@ -53,16 +53,19 @@ pub enum Scope {
     Read(Purpose),
     /// Reads wishes, and publishes and makes offers.
     Offers,
+    /// Reads and writes messages.
+    Messages,
 }
 
 impl Scope {
-    const WORDS: [(&str, Self); 7] = [
+    const WORDS: [(&str, Self); 8] = [
         ("connect", Self::Connect),
         ("ask", Self::Ask),
         ("feed", Self::Feed),
         ("give", Self::Give),
         ("rights", Self::Rights),
         ("offers", Self::Offers),
+        ("messages", Self::Messages),
         ("metrics", Self::Metrics),
     ];
 

@@ -28,9 +28,13 @@ use crate::{
     sharing::{
         clauses::sets,
         grant::{Grant, check_terms},
+        recipients,
     },
     step::{
-        command::{AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState, WatchEvent},
+        command::{
+            AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState, Recipient,
+            WatchEvent,
+        },
         store::StoreResult,
         table::{Key, Table},
         tx::{Note, StepError, StepResult, Tx},
@@ -67,6 +71,8 @@ pub struct Ask {
     pub shown: AskId,
     /// The shown id of a second grant, which has the computed answers.
     pub answers_grant: Option<GrantId>,
+    /// Who else would get some of it.
+    pub recipients: Vec<Recipient>,
 }
 
 impl Coded for Ask {}
@@ -78,7 +84,8 @@ impl Ask {
     }
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
+        let extras = Extras::of(self.terms.as_ref()).with_some(recipients::extra(&self.recipients, self.selectors()));
+        log::append_with(tx, peer, &self.said(), &extras, None)
     }
 
     fn said(&self) -> Asked {
@@ -109,6 +116,7 @@ impl Ask {
         let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let required = self.required.iter().map(|selector| (selector.clone(), true));
         AskView {
+            recipients: self.recipients.clone(),
             ask: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
@@ -217,7 +225,9 @@ pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: Planne
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
     let id = AskId::random(tx.rng);
+    let ours = recipients::ours(tx, planned.purpose.as_str())?;
     let mut ask = Ask {
+        recipients: recipients::of_selectors(&ours, planned.required.iter().chain(&planned.optional)),
         id,
         shown: id,
         relationship: relationship.id,
@@ -399,7 +409,9 @@ impl EntryHandler for Asked {
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let mut asked = said.body().required.iter().chain(&said.body().optional);
         let is_never_lent = |selector: &Selector| {
-            selector.kind().is_reserved() || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
+            selector.kind().is_reserved()
+                || selector.names_one_companys_record()
+                || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
         };
         if said.body().mode == Mode::Give || asked.any(is_never_lent) {
             return Ok(());
@@ -409,7 +421,10 @@ impl EntryHandler for Asked {
             return Ok(());
         }
         let body = said.body().clone();
+        // The question about an assistant shows no recipients, so it can have none.
+        let named = said.extras().get().filter(|_| peer.their_profile.kind != NodeKind::Agent);
         let mut ask = Ask {
+            recipients: recipients::heard(named, body.required.iter().chain(&body.optional)),
             id: body.ask,
             shown: body.ask,
             relationship: peer.id,
@@ -434,7 +449,7 @@ impl EntryHandler for Asked {
         }
         let terms_bytes = ask.terms.as_ref().map_or(0, |terms| Extras::of(Some(terms)).behind(Vec::new()).len());
         let weight = budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit]) + terms_bytes as u64;
-        if Budget::Asks.charge(tx, peer, weight)?.is_none() {
+        if Budget::Asks.charge(tx, peer, weight + recipients::weight(&ask.recipients))?.is_none() {
             return Ok(());
         }
         ask.begin(tx)?;

@@ -12,6 +12,7 @@ use crate::{
         agent::Agent,
         ask::{self, Ask},
         grant::Grant,
+        recipients,
     },
     step::{
         command::{Asking, Mode, PeerState},
@@ -77,13 +78,18 @@ fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut R
     if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
         return Ok(false);
     }
+    // A loan or an ask that lacks one of our recipients does not count, since only a new yes can allow it.
+    let named = recipients::ours(tx, question.purpose.as_str())?;
     let (mut needed, mut welcome) = (question.required.clone(), question.optional.clone());
     for loan in Grant::open_with(tx, peer.id)? {
         if loan.is_ours() || loan.mode == Mode::Give || loan.purpose != question.purpose || !loan.is_active(tx.wall()) {
             continue;
         }
         let lent = |one: &Selector| loan.selectors.iter().find(|lent| lent.selector == *one);
-        let is_lent = |one: &Selector| lent(one).is_some_and(|lent| lent.taken_back.is_none());
+        let is_lent = |one: &Selector| {
+            lent(one).is_some_and(|lent| lent.taken_back.is_none())
+                && recipients::are_among(&named, &loan.recipients, one)
+        };
         let answered = loan.ask.map(|ask| Ask::find(tx, peer.id, ask)).transpose()?.flatten();
         let was_offered = |one: &Selector| answered.as_ref().is_some_and(|ask| ask.optional.contains(one));
         needed.retain(|one| !is_lent(one));
@@ -95,7 +101,9 @@ fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut R
         return Ok(false);
     }
     for open in Ask::open_with(tx, peer.id)?.iter().filter(|ask| ask.is_ours() && ask.purpose == question.purpose) {
-        missing.retain(|one| open.selectors().all(|asked| asked != one));
+        missing.retain(|one| {
+            open.selectors().all(|asked| asked != one) || !recipients::are_among(&named, &open.recipients, one)
+        });
     }
     if missing.is_empty() {
         tally.waiting += 1;

@@ -464,7 +464,7 @@ impl Cut {
         gone: Option<u64>,
     ) -> StepResult<()> {
         let selector = grant.selector(place);
-        let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector)
+        let is_theirs = about::audience(tx, record)?.goes_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
         match self.lendable(tx, relationship, (place, selector), record, None)? {
             Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),

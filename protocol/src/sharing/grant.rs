@@ -23,14 +23,16 @@ use crate::{
         time::Timestamp,
     },
     peer::{case::Case, log::OwnLog, relationship::Relationship},
+    sharing::recipients,
     step::{
-        command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
+        command::{Direction, GrantState, GrantView, Mode, Purge, Recipient, Unconfirmed},
         store::StoreResult,
         table::Key,
         tx::Tx,
     },
     wire::{
         body::{CellPlace, Granted},
+        extras::Extras,
         header::Hash,
     },
 };
@@ -83,6 +85,8 @@ pub struct Grant {
     pub is_record_by_record: bool,
     /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier releases.
     pub order: u64,
+    /// Those to whom the holder may hand some of it.
+    pub recipients: Vec<Recipient>,
 }
 
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
@@ -164,6 +168,7 @@ impl Grant {
             posted_at: None,
             is_record_by_record: false,
             order: 0,
+            recipients: Vec::new(),
             kept: Kept::No,
             relationship,
             direction,
@@ -231,6 +236,28 @@ impl Grant {
             reads_per_hour: self.reads_per_hour,
             agreement: self.agreement,
         }
+    }
+
+    /// The extras of its log entry.
+    pub(crate) fn extras(&self) -> Extras {
+        Extras::of(recipients::extra(&self.recipients, self.selectors.iter().map(|lent| &lent.selector)).as_ref())
+    }
+
+    /// The recipient of this name, if the grant names one.
+    pub(crate) fn recipient(&self, name: &str) -> Option<&Recipient> {
+        self.recipients.iter().find(|one| one.name == name)
+    }
+
+    /// Notes that the selector at `place` was handed to a recipient. Returns whether the grant allows that.
+    pub(crate) fn note_passed(&mut self, name: &str, place: u16, at: Timestamp) -> bool {
+        let selector = self.selector(place).clone();
+        let named = self.recipients.iter_mut().find(|one| one.name == name && one.selectors.contains(&selector));
+        let Some(recipient) = named else { return false };
+        if !recipient.passed.contains(&selector) {
+            recipient.passed.push(selector);
+        }
+        recipient.passed_at = recipient.passed_at.max(Some(at));
+        true
     }
 
     /// Whether anything is still lent under it at `now`.
@@ -323,6 +350,7 @@ impl Grant {
         let (live, taken_back) = (selectors(false), selectors(true));
         let all_taken = live.is_empty();
         GrantView {
+            recipients: self.recipients.clone(),
             grant: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
@@ -390,6 +418,7 @@ impl Grant {
         let had = self.direction == Direction::Given && self.delivered_through > 0;
         let mut rest = self.clone();
         rest.selectors.retain(|lent| had && lent.selector.covers(path));
+        rest.recipients = recipients::of_selectors(&self.recipients, rest.selectors.iter().map(|lent| &lent.selector));
         // A selector that was revoked before the grant ended keeps its own date.
         let taken_back = rest.selectors.iter().map(|lent| lent.taken_back).collect::<Option<Vec<_>>>();
         let taken_back = taken_back.and_then(|times| times.into_iter().max());
@@ -442,6 +471,9 @@ pub(crate) fn check_terms(
     }
     if let Some(reserved) = selectors.iter().map(Selector::kind).find(|kind| kind.is_reserved()) {
         return Err(Refusal::ReservedKind { kind: reserved.to_string() });
+    }
+    if let Some(named) = selectors.iter().find(|selector| selector.names_one_companys_record()) {
+        return Err(Refusal::OnlyForByName { name: named.field().to_string() });
     }
     selectors.iter().try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
     if until.is_some_and(|until| until <= now) {

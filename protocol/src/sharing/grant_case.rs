@@ -112,7 +112,8 @@ impl Case for Grant {
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        self.said() == theirs.said() && self.live_selectors() == theirs.live_selectors()
+        (self.said(), self.extras()) == (theirs.said(), theirs.extras())
+            && self.live_selectors() == theirs.live_selectors()
     }
 }
 
@@ -177,7 +178,8 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
         keys_payload(keys)
     });
     let body = grant.said();
-    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
+    let keys = payload.as_ref().map(|payload| payload.as_slice());
+    let sequence = log::append_with(tx, relationship, &body, &grant.extras(), keys)?;
     if payload.is_some() {
         flight::note_flight(tx, relationship, grant, sequence)?;
     }

@@ -155,6 +155,9 @@ impl EntryHandler for Purged {
         if grant.mode != Mode::Give {
             grant_history::of_grant(tx, peer, "purged", &grant, said.at());
         }
+        if !grant.recipients.is_empty() {
+            grant_history::of_grant(tx, peer, "recipients_remain", &grant, said.at());
+        }
         Ok(())
     }
 

@@ -27,7 +27,7 @@ use crate::{
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
         gift,
         grant::{Ended, Grant, forget_end},
-        grant_history, systems,
+        grant_history, recipients, systems,
     },
     step::{
         command::{Direction, Mode, NodeKind, Purge},
@@ -53,13 +53,16 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
-    let Some(position) = Budget::TheirGrants.charge(tx, relationship, budget::weight(&body.selectors, &[]))? else {
+    let named = recipients::heard(order.extras().get(), &body.selectors);
+    let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&named);
+    let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
         return Ok(());
     };
     let [least, most] = [LEASE_MIN, LEASE_MAX].map(|lease| lease.as_secs() * 1_000);
     let lease_ms = body.lease_ms.map(|lease| lease.clamp(least, most));
     let mut grant = Grant::new(relationship.id, Direction::Held, Granted { lease_ms, ..body.clone() });
     grant.order = position;
+    grant.recipients = named;
     if let Some(payload) = order.payload() {
         let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
         if payload.keys.len() != grant.selectors.len() {

@@ -21,10 +21,13 @@ use crate::{
     record,
     sharing::{
         agent::Agent,
+        agreement,
+        ask::Ask,
         delivery,
         field_keys::{FieldKeyRow, keys_payload},
         flight, gift,
         grant::{Grant, Terms, check_terms},
+        recipients,
         terms::{choice::agreement_for, receipt},
     },
     step::{
@@ -68,7 +71,15 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     };
     let agreement =
         terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
-    if Budget::OurGrants.charge(tx, relationship, budget::weight(&terms.selectors, &[]))?.is_none() {
+    let ask = terms.ask.map(|ask| Ask::find(tx, relationship.id, ask)).transpose()?.flatten();
+    let named = ask.map(|ask| recipients::of_selectors(&ask.recipients, &terms.selectors)).unwrap_or_default();
+    let agreement = match (agreement::is_built_in(&agreement), named.is_empty()) {
+        (true, true) => agreement::built_in(),
+        (true, false) => agreement::with_recipients(),
+        (false, _) => agreement,
+    };
+    let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
+    if Budget::OurGrants.charge(tx, relationship, weight)?.is_none() {
         return Err(Refusal::TooManyGrants { peer: relationship.petname.clone() }.into());
     }
     let body = Granted {
@@ -84,6 +95,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         agreement,
     };
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
+    grant.recipients = named;
     grant.gifts_before = gift::count(tx)?;
     let places = grant.live_selectors();
     let payload = (grant.mode != Mode::Reference).then(|| {
@@ -95,7 +107,8 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         }
         keys_payload(keys)
     });
-    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
+    let keys = payload.as_ref().map(|payload| payload.as_slice());
+    let sequence = log::append_with(tx, relationship, &body, &grant.extras(), keys)?;
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
         for place in places {

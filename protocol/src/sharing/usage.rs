@@ -39,7 +39,7 @@ use crate::{
     },
     wire::{
         body::{UseLine, Used},
-        extras::{DownloadedLines, Extras, ReadReason, UseNote, UseNotes},
+        extras::{DownloadedLines, Extras, PassedTo, ReadReason, UseNote, UseNotes},
     },
 };
 
@@ -60,6 +60,7 @@ struct Report {
     direction: Direction,
     line: UseLine,
     note: UseNote,
+    passed_to: Option<String>,
 }
 
 impl Coded for Report {}
@@ -78,8 +79,47 @@ const DOWNLOAD_TAG: [u8; 16] = [0; 16];
 /// The key of a stored report has this byte more if it is about a download. Older releases still read the row.
 const DOWNLOAD_MARK: u8 = 1;
 
-/// One line of a report, with its note and whether it is about a download.
-type Line = (UseLine, UseNote, bool);
+/// One line of a report, with its note and where its values went.
+type Line = (UseLine, UseNote, Went);
+
+#[derive(Clone, PartialEq)]
+enum Went {
+    Nowhere,
+    IntoFile,
+    To(String),
+}
+
+/// Reports that these selectors are handed to a recipient. The entry is written at once, also for a peer that is away,
+/// so that it is durable with the answer and no confirmation of a purge overtakes it.
+pub(crate) fn report_passed(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+    [to, reason]: [&str; 2],
+) -> StepResult<()> {
+    let (at, note) = (tx.wall(), UseNote { reason: reason.to_owned(), kept: false });
+    let mut lines = Vec::new();
+    for &selector in places {
+        grant.note_passed(to, selector, at);
+        lines.push(UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at });
+    }
+    grant.uses = grant.uses.saturating_add(places.len() as u64);
+    grant.last_use = Some(at);
+    grant.save(tx);
+    let notes = (!reason.is_empty()).then(|| UseNotes(vec![note.clone(); places.len()]));
+    let extras = Extras::of(notes.as_ref()).with(&PassedTo(to.to_owned()));
+    let sequence = log::append_with(tx, peer, &Used { lines: lines.clone() }, &extras, None)?;
+    let lines = lines.into_iter().map(|line| (line, note.clone(), Went::To(to.to_owned()))).collect();
+    let log = log::own(tx, peer)?.log;
+    keep(tx, peer, log, sequence, Direction::Held, at, lines);
+    Ok(())
+}
+
+/// The recipient whose handing over this entry of a log reports.
+pub(crate) fn passed_to(tx: &Tx<'_>, peer: RelationshipId, log: LogId, sequence: u64) -> StoreResult<Option<String>> {
+    Ok(tx.get::<Report>(&Key::use_report(peer, log, sequence, 0))?.and_then(|report| report.passed_to))
+}
 
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
 pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
@@ -166,7 +206,8 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
                 from: count.from,
                 to: count.to,
             };
-            lines.push((line, UseNote { reason: count.reason, kept: false }, key.last_id() == DOWNLOAD_TAG));
+            let went = if key.last_id() == DOWNLOAD_TAG { Went::IntoFile } else { Went::Nowhere };
+            lines.push((line, UseNote { reason: count.reason, kept: false }, went));
             grant.uses = grant.uses.saturating_add(count.count);
             grant.last_use = Some(count.to);
             grant.save(tx);
@@ -178,7 +219,8 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     }
     let (counts, notes): (Vec<UseLine>, Vec<UseNote>) =
         lines.iter().cloned().map(|(line, note, _)| (line, note)).unzip();
-    let downloaded = Vec::from_iter((0..).zip(&lines).filter(|(_, line)| line.2).map(|(index, _)| index));
+    let downloaded =
+        Vec::from_iter((0..).zip(&lines).filter(|(_, line)| line.2 == Went::IntoFile).map(|(index, _)| index));
     let downloaded = (!downloaded.is_empty()).then_some(DownloadedLines(downloaded));
     let notes = notes.iter().any(|note| *note != UseNote::default()).then_some(UseNotes(notes));
     let body = Used { lines: counts };
@@ -197,7 +239,7 @@ fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> Stor
             lines.extend(places.into_iter().map(|selector| {
                 let purpose = grant.purpose.clone();
                 let line = UseLine { grant: grant.id, selector, purpose, count: 0, from: at, to: at };
-                (line, UseNote { reason: String::new(), kept: true }, false)
+                (line, UseNote { reason: String::new(), kept: true }, Went::Nowhere)
             }));
             grant.kept = Kept::Told;
             grant.save(tx);
@@ -215,10 +257,15 @@ fn keep(
     at: Timestamp,
     lines: Vec<Line>,
 ) {
-    for (index, (line, note, is_download)) in lines.into_iter().enumerate() {
+    for (index, (line, note, went)) in lines.into_iter().enumerate() {
         let index = u16::try_from(index).expect("lines are capped");
         let key = Key::use_report(relationship.id, log, sequence, index);
-        tx.put(&if is_download { key.and(&[DOWNLOAD_MARK]) } else { key }, &Report { at, direction, line, note });
+        let (key, passed_to) = match went {
+            Went::Nowhere => (key, None),
+            Went::IntoFile => (key.and(&[DOWNLOAD_MARK]), None),
+            Went::To(name) => (key, Some(name)),
+        };
+        tx.put(&key, &Report { at, direction, line, note, passed_to });
     }
 }
 
@@ -235,7 +282,7 @@ pub(crate) fn answered(
     let at = tx.wall();
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
     let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note, false)]);
+    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note, Went::Nowhere)]);
     grant_history::of_selectors(tx, relationship, "used", grant, &[usize::from(selector)].into(), at);
     Ok(())
 }
@@ -291,6 +338,7 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> St
         let Some(lent) = grant.lent(report.line.selector) else { continue };
         let view = UsedView {
             unusual: None,
+            passed_to: report.passed_to,
             at: report.at,
             peer: relationship.petname.clone(),
             direction: report.direction,
@@ -340,6 +388,7 @@ impl EntryHandler for Used {
         let mut lines = Vec::new();
         let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
         let downloaded = said.extras().get::<DownloadedLines>().unwrap_or_default().0;
+        let passed_to = said.extras().get::<PassedTo>().map(|passed| passed.0);
         for (index, line) in (0..).zip(&said.body().lines) {
             let note = notes.next().unwrap_or_default();
             let grant = Grant::find(tx, peer.id, line.grant)?;
@@ -347,6 +396,8 @@ impl EntryHandler for Used {
                 grant.filter(|grant| grant.direction == Direction::Given && grant.lent(line.selector).is_some());
             let Some(mut grant) = known else { continue };
             let place = [usize::from(line.selector)].into();
+            let at = said.at().max(grant.not_before).min(tx.wall());
+            let passed_to = passed_to.clone().filter(|to| line.count > 0 && grant.note_passed(to, line.selector, at));
             if line.count > 0 {
                 grant.uses = grant.uses.saturating_add(line.count);
                 grant.last_use = Some(line.to.min(tx.wall()));
@@ -362,7 +413,8 @@ impl EntryHandler for Used {
             if is_download {
                 downloads::heard(tx, &grant, line.selector);
             }
-            lines.push((line.clone(), note, is_download));
+            let went = if is_download { Went::IntoFile } else { passed_to.map_or(Went::Nowhere, Went::To) };
+            lines.push((line.clone(), note, went));
         }
         let log = log::theirs(tx, peer)?.log;
         keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines);

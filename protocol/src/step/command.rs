@@ -13,6 +13,7 @@ pub use crate::step::answer::*;
 use crate::{
     model::{
         answer::MonthlyAnswers,
+        audit::{Actor, LineView},
         id::{AgentId, InvitationId, RelationshipId},
         market::{IntentId, MarketUrl, OfferId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
@@ -229,6 +230,25 @@ impl AnyCommand {
     pub fn noting(self, changed: ChangedNames) -> Self {
         Self::Noting(changed, Box::new(self))
     }
+
+    /// The same command from an employee or a key, whom the audit then names.
+    #[must_use]
+    pub fn by(self, actor: Actor) -> Self {
+        match self {
+            // The host of assistants has to recognise these, and their engines keep no audit.
+            Self::AsAgent(..) | Self::AddAgent { .. } => self,
+            command => Self::By(actor, Box::new(command)),
+        }
+    }
+
+    /// The command without what [`Self::noting`] and [`Self::by`] put around it.
+    #[must_use]
+    pub fn bare(&self) -> &Self {
+        match self {
+            Self::Noting(_, command) | Self::By(_, command) => command.bare(),
+            command => command,
+        }
+    }
 }
 
 /// Makes a struct that is a [`Command`], and a case of [`AnyCommand`], from each line.
@@ -245,6 +265,8 @@ macro_rules! commands {
             WithAnswers(MonthlyAnswers, Box<AnyCommand>),
             #[non_exhaustive]
             Noting(ChangedNames, Box<AnyCommand>),
+            #[non_exhaustive]
+            By(Actor, Box<AnyCommand>),
             $( #[non_exhaustive] $name { $($field: $of),* }, )*
         }
         $(
@@ -346,6 +368,8 @@ commands! {
     /// A company's customers, each with what it lends for these purposes, or for any. The output follows `people`, and
     /// ends early once it is large, though never before the first. An unknown id is listed as closed.
     ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
+    /// Who read, downloaded or answered what, newest first. It may be narrowed to a customer and to an actor's name.
+    ReadAudit { customer: Option<String>, by: Option<String>, page: Page } -> Listing<LineView>;
     /// Our limits that others have reached in the last day of this run.
     LimitsReached {} -> Vec<ReachedView>;
     /// Counts one use of each field, durably, without reading it. It is refused unless all are lent for this purpose.

@@ -239,6 +239,18 @@ tables! {
     FileParts = b'`', Raw;
     /// The relationships that are the person's other devices, with what each last showed.
     Devices = b'"', Padded;
+    /// The messages of each relationship, newest first.
+    Messages = 0x8d, Padded;
+    /// Each relationship's thread: whether it is muted or awaits an answer, and its counts of the day.
+    Threads = 0x8e, Tight;
+    /// The threads in the order in which they are listed. The keys say it all, so the rows are empty.
+    ThreadPlaces = 0x8f, Raw;
+    /// The logins of a company's employees.
+    Logins = 0x90, Tight;
+    /// What each employee or key did about each customer.
+    Audit = 0x91, Tight;
+    /// These lines by their time, for everybody and for each name. The keys say it all, so the rows are empty.
+    AuditOrder = 0x92, Raw;
 }
 
 impl Table {
@@ -492,6 +504,19 @@ keys! {
     // What a company's shards share.
     agreed(item: [u8; 16]) = Agreed[&item];
     unpublished(rank: u8, item: [u8; 16]) = Unpublished[&[0, rank], &item];
+
+    // Messages.
+    message(peer: RelationshipId, number: u64) = Messages[peer.as_bytes(), &(u64::MAX - number).to_be_bytes()];
+    messages_of(peer: RelationshipId) = Messages[peer.as_bytes()];
+    thread(peer: RelationshipId) = Threads[peer.as_bytes()];
+    thread_place(awaits_answer: bool, place: u64, peer: RelationshipId) =
+        ThreadPlaces[&[0, u8::from(!awaits_answer)], &(u64::MAX - place).to_be_bytes(), peer.as_bytes()];
+    awaiting_threads() = ThreadPlaces[&[0, 0]];
+
+    // Employees.
+    login(id: [u8; 16]) = Logins[&id];
+    audit_of(person: RelationshipId) = Audit[person.as_bytes()];
+    audit_order(name: [u8; 16]) = AuditOrder[&name];
 
     // Downloads.
     download(id: DownloadId) = Downloads[id.as_bytes()];

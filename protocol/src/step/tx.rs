@@ -19,6 +19,7 @@ use rand_core::CryptoRng;
 use self::packs::OpenPacks;
 use crate::{
     model::{
+        audit::Noted,
         codec::Coded,
         id::{AskId, GrantId, InvitationId, RelationshipId},
         limit::Limit,
@@ -156,6 +157,8 @@ pub struct Tx<'a> {
     pub(crate) adopted: Vec<String>,
     /// Where its caller learns the first of these.
     pub(crate) changed_names: Option<Arc<OnceLock<Vec<String>>>>,
+    /// Who gave its command, and what they did.
+    pub(crate) audit: Noted,
     /// Plaintext of committed rows that this step read.
     stood: InClear,
     /// Plaintext of rows that this step wrote.
@@ -210,6 +213,7 @@ impl<'a> Tx<'a> {
             shared: Vec::new(),
             adopted: Vec::new(),
             changed_names: None,
+            audit: Noted::default(),
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),
@@ -526,6 +530,11 @@ impl<'a> Tx<'a> {
     /// The blinded form of the reason for a read.
     pub(crate) fn reason_tag(&self, reason: &str) -> [u8; 16] {
         self.tag(b"reason", reason)
+    }
+
+    /// The blinded name of an employee or a key.
+    pub(crate) fn actor_tag(&self, name: &str) -> [u8; 16] {
+        self.tag(b"actor", name)
     }
 
     /// The blinded name of an item that a company's shards share.

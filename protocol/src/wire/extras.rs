@@ -14,8 +14,8 @@ use crate::{
         codec::{self, DecodeError},
         limits::{
             CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
-            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-            SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
+            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX,
+            SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         market::BoxAddress,
         path::{FieldName, Kind},
@@ -79,6 +79,8 @@ extras! {
     19 => Covered, on [16];
     21 => DownloadedLines, on [14];
     23 => BoxList, on [1, 2];
+    25 => NamedRecipients, on [5, 7];
+    27 => PassedTo, on [14];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -214,10 +216,13 @@ impl DomainProof {
 
 impl WithinLimits for DomainProof {
     fn is_within_limits(&self) -> bool {
-        (1..=DOMAIN_MAX_BYTES).contains(&self.domain.len())
-            && self.domain.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
-            && self.signature.len() == 64
+        is_host(&self.domain) && self.signature.len() == 64
     }
+}
+
+pub(crate) fn is_host(text: &str) -> bool {
+    (1..=DOMAIN_MAX_BYTES).contains(&text.len())
+        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
 }
 
 /// The codes of the standard sets of terms that a company accepts, such as `SD-BASE-DP`.
@@ -316,6 +321,48 @@ pub struct DownloadedLines(pub Vec<u16>);
 impl WithinLimits for DownloadedLines {
     fn is_within_limits(&self) -> bool {
         self.0.len() <= SELECTORS_MAX && self.0.is_sorted_by(|one, next| one < next)
+    }
+}
+
+/// Who else gets some of the fields. On an ask it informs, and only on a grant does it allow anything.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedRecipients(pub Vec<NamedRecipient>);
+
+/// One recipient. Its name and site are the holder's word.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamedRecipient {
+    pub name: String,
+    pub site: String,
+    /// Indexes of the body's selectors, in ascending order. An ask's required ones come first.
+    pub selectors: Vec<u16>,
+}
+
+/// A name ends a line of a loan's signed statement, so it must not be able to begin another.
+pub(crate) fn is_recipient_name(text: &str) -> bool {
+    (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
+}
+
+impl WithinLimits for NamedRecipients {
+    fn is_within_limits(&self) -> bool {
+        let fits = |NamedRecipient { name, site, selectors }: &NamedRecipient| {
+            is_recipient_name(name)
+                && is_host(site)
+                && (1..=RECIPIENT_SELECTORS_MAX).contains(&selectors.len())
+                && selectors.is_sorted_by(|one, next| one < next)
+        };
+        (1..=RECIPIENTS_MAX).contains(&self.0.len())
+            && self.0.is_sorted_by(|one, next| one.name < next.name)
+            && self.0.iter().all(fits)
+    }
+}
+
+/// The values of all lines of a use report were handed to the recipient of this name.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassedTo(pub String);
+
+impl WithinLimits for PassedTo {
+    fn is_within_limits(&self) -> bool {
+        is_recipient_name(&self.0)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::{devices, offers, rights},
+    exchanges::{devices, offers, rights, threads},
     model::{
         codec::Coded,
         id::{AskId, GrantId, LogId, Pseudonym, RouteId},
@@ -196,6 +196,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         one("Offered", offered(), Body::Offered),
         one("Withdrawn", offers::Withdrawn { offer: bytes16("offer").into() }, Body::Withdrawn),
         one("Chosen", offers::Chosen { offer: bytes16("offer").into(), stands: true }, Body::Chosen),
+        one("Said", threads::Said {}, Body::Said),
         one("Device, marked", devices::DeviceEntry::Marked, Body::Device),
         one("Device, state", devices::DeviceEntry::State, Body::Device),
         one("Device, take back", devices::DeviceEntry::TakeBack { grant: bytes16("grant").into() }, Body::Device),

@@ -9,8 +9,8 @@ use allod_protocol::{
         path::{FieldName, Kind},
     },
     wire::extras::{
-        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, ReadReason,
-        Speaks, Spoken, UseNote, UseNotes,
+        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, NamedRecipient,
+        NamedRecipients, PassedTo, ReadReason, Speaks, Spoken, UseNote, UseNotes,
     },
 };
 use serde_json::{Value as Json, json};
@@ -78,6 +78,14 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             |market: &&str| BoxAddress { market: MarketUrl::parse(market).unwrap(), name: BoxName(bytes16(market)) };
         BoxList(markets.iter().map(at).collect())
     };
+    let named = |all: &[(&str, &str, &[u16])]| {
+        let one = |(name, site, places): &(&str, &str, &[u16])| NamedRecipient {
+            name: (*name).into(),
+            site: (*site).into(),
+            selectors: places.to_vec(),
+        };
+        NamedRecipients(all.iter().map(one).collect())
+    };
     let extras = [
         on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
         on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
@@ -107,6 +115,15 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Used", &notes(&long), "malformed"),
         on("Used", &DownloadedLines(vec![0, 2]), "read"),
         on("Used", &DownloadedLines(vec![2, 2]), "malformed"),
+        on("Asked", &named(&[("DPD", "dpd.example", &[0, 1]), ("Poste", "poste.example", &[0])]), "read"),
+        on("Granted, follow", &named(&[("DPD", "dpd.example", &[0])]), "read"),
+        on("Granted, follow", &named(&[("DPD", "dpd.example", &[0]), ("DPD", "other.example", &[0])]), "malformed"),
+        on("Granted, follow", &named(&[("DPD\nselector x", "dpd.example", &[0])]), "malformed"),
+        on("Granted, follow", &named(&[("DPD", "dpd.example/x", &[0])]), "malformed"),
+        on("Granted, follow", &named(&[("DPD", "dpd.example", &[1, 1])]), "malformed"),
+        on("Granted, follow", &named(&[]), "malformed"),
+        on("Used", &PassedTo("DPD".into()), "read"),
+        on("Used", &PassedTo("x".repeat(65)), "malformed"),
     ];
     let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
     let cases: [(&str, u16, Vec<u8>, &str); 13] = [
@@ -132,6 +149,6 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         "extras.json",
         "Each extra behind the named body of bodies.json, then other bodies. Each case starts from no state: the bytes alone decide. \
          The domain proof is signed for the inviter of the relationship with this tag.",
-        json!({ "tag": hex(&tag()), "extras": extras, "cases": cases }),
+        json!({ "tag": hex(&tag()), "extras": extras.as_slice(), "cases": cases }),
     );
 }

@@ -6,6 +6,7 @@ mod devices;
 mod downloading;
 mod giving;
 mod moving;
+mod passing;
 mod rare;
 mod rights;
 mod systems;
@@ -13,6 +14,7 @@ mod telling;
 mod terms;
 mod told;
 mod trading;
+mod writing;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -127,8 +129,10 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("counter", 16, counter::act),
     ("systems", 6, systems::act),
     ("downloading", 12, downloading::act),
+    ("passing", 8, passing::act),
     ("trading", 6, trading::act),
     ("devices", 8, devices::act),
+    ("writing", 8, writing::act),
 ];
 
 /// The context in which actions run.

@@ -334,7 +334,7 @@ impl World {
         let node = &mut self.nodes[id.0];
         let (vault, now) = (node.vault(), node.now(self.now_us));
         let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-        let Waiting { systems, keys, codes } = review::waiting(&tx).expect("a backup holds together");
+        let Waiting { systems, keys, codes, .. } = review::waiting(&tx).expect("a backup holds together");
         let ids = keys.iter().map(|key| key.id.long()).chain(codes.iter().map(|(code, _)| code.long()));
         for id in ids.chain(systems.map(|_| review::SYSTEMS.to_owned())) {
             review::Approve(id).run(&mut tx).expect("it waits for review");

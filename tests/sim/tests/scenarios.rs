@@ -34,6 +34,7 @@ mod scenarios {
     mod lives;
     mod lying;
     mod once;
+    mod only_for;
     mod overlapping;
     mod overstepping;
     mod pairing;
@@ -43,6 +44,7 @@ mod scenarios {
     mod put_back;
     mod reaching;
     mod reading;
+    mod recipients;
     mod removing;
     mod restoring;
     mod reviewing;
@@ -52,6 +54,7 @@ mod scenarios {
     mod shards;
     mod stolen_backup;
     mod terms;
+    mod threads;
     mod versions;
     mod visits;
     mod wishes;

@@ -14,6 +14,8 @@ pub struct Http {
     stream: BufReader<TcpStream>,
     /// What the server set last.
     pub cookie: String,
+    /// Further headers of each request, each with its line ending.
+    pub headers: String,
 }
 
 impl Http {
@@ -21,7 +23,12 @@ impl Http {
     pub fn to(host: &str) -> io::Result<Self> {
         let stream = TcpStream::connect(format!("127.0.0.1:{}", host.rsplit(':').next().unwrap_or_default()))?;
         stream.set_read_timeout(Some(Duration::from_secs(120)))?;
-        Ok(Self { host: host.to_owned(), stream: BufReader::new(stream), cookie: String::new() })
+        Ok(Self {
+            host: host.to_owned(),
+            stream: BufReader::new(stream),
+            cookie: String::new(),
+            headers: String::new(),
+        })
     }
 
     /// Follows a one-time link of the page.
@@ -49,7 +56,7 @@ impl Http {
 
     /// One request, with JSON, a form, or files between lines of `--part` as its body.
     pub fn send(&mut self, method: &str, path: &str, body: &str) -> io::Result<Response> {
-        let (host, cookie, length) = (&self.host, &self.cookie, body.len());
+        let (host, cookie, headers, length) = (&self.host, &self.cookie, &self.headers, body.len());
         let kind = match body {
             _ if body.starts_with('{') => "application/json",
             _ if body.starts_with("--part") => "multipart/form-data; boundary=part",
@@ -57,7 +64,7 @@ impl Http {
         };
         let request = format!(
             "{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\n\
-             Content-Type: {kind}\r\nContent-Length: {length}\r\n\r\n{body}"
+             {headers}Content-Type: {kind}\r\nContent-Length: {length}\r\n\r\n{body}"
         );
         self.stream.get_mut().write_all(request.as_bytes())?;
         let mut head = String::new();

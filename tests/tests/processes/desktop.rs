@@ -51,6 +51,35 @@ fn a_first_visit_survives_a_closed_browser_and_begins_again_after_a_restart() {
 }
 
 #[test]
+fn a_shops_setup_ends_with_how_it_is_reached_and_no_screen_claims_more_than_is_known() {
+    let world = World::new(Engine::Sled);
+    let desktop = Desktop::new(&world, "cellar");
+    enter(&desktop).submit("/first/who", "/first/who", "kind=company");
+    let words = begin_first_visit(&desktop, "");
+    let form: Vec<String> = words.iter().zip(1..).map(|(word, number)| format!("w{number}={word}")).collect();
+    let mut page = enter(&desktop);
+    assert!(page.submit("/first/check", "/first/check", &form.join("&")).head.contains("location: /first/reach"));
+    let step = page.get("/first/reach").body;
+    for text in ["Step 5 of 5", "(recommended)", "use a phone", "Yes, ask my router", "Use this address"] {
+        assert!(step.contains(text), "{text}: {step}");
+    }
+    let refused = page.submit("/first/reach", "/first/reach", "way=address&address=192.168.1.20").body;
+    assert!(refused.contains("isn’t a public address") && refused.contains(r#"value="192.168.1.20""#), "{refused}");
+
+    page.submit("/first/reach", "/first/reach", "way=address&address=cellar.example:4001");
+    assert!(page.get("/").body.contains("No customer has reached you from outside yet"));
+    assert!(page.get("/settings").body.contains("not confirmed yet"));
+    assert!(page.get("/settings/reach").body.contains(r#"value="cellar.example:4001""#));
+    let is_everywhere = || {
+        let settings = fs::read_to_string(desktop.node.home.join("config.toml")).unwrap();
+        [settings, desktop.allod(&["status", "--json"])].map(|text| text.contains("/dns/cellar.example/tcp/4001"))
+    };
+    assert_eq!(is_everywhere(), [true; 2]);
+    page.submit("/settings/reach", "/settings/reach", "way=off");
+    assert_eq!(is_everywhere(), [false; 2]);
+}
+
+#[test]
 fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana's 50%");
@@ -204,6 +233,8 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     // This one gets none.
     shop.does("ask Ana contact/me/phone --purpose delivery");
     until("it has arrived", 60, || desktop.node.items("asks --in").len() == 2);
+    shop.does("message Ana 'Your order is ready.'");
+    assert_eq!(session.click(), "shop sent you a message | Open Allod to read it.");
     enter(&desktop).submit("/settings", "/settings/language", "lang=fr");
     restart(&desktop);
     assert!(session.click().starts_with("Allod est verrouillé | Les entreprises ne peuvent pas"));

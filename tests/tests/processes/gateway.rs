@@ -1,9 +1,12 @@
 //! A company's gateway, as its programs see it: keys, the feed, reading, giving and rights.
 
+mod checks;
 mod invoices;
 mod port;
+mod recipients;
 mod selling;
 mod shards;
+mod threads;
 mod webhooks;
 mod wording;
 

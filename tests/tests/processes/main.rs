@@ -68,6 +68,7 @@ mod rules;
 mod secrecy;
 mod shop;
 mod shop_shards;
+mod staff;
 mod standby;
 mod strangers;
 mod tables;

@@ -1,4 +1,4 @@
-//! Runs the stories of `tests/lab/reach.py`, in which nodes behind real routers meet through markets.
+//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through markets or a forwarded port.
 
 use std::process::Command;
 
@@ -67,4 +67,22 @@ fn either_of_two_markets_is_enough() {
 #[test]
 fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() {
     holds("says_how");
+}
+
+fn holds_with_miniupnpd(story: &str) {
+    if std::path::Path::new("/usr/sbin/miniupnpd").exists() {
+        holds_in("outside.py", story);
+    } else {
+        println!("skipped: miniupnpd is not installed");
+    }
+}
+
+#[test]
+fn a_router_forwards_the_port_only_while_the_owner_wants_it_and_a_call_from_outside_is_remembered() {
+    holds_with_miniupnpd("forwarded_port");
+}
+
+#[test]
+fn a_providers_nat_is_recognised_and_a_market_works_behind_it() {
+    holds_with_miniupnpd("providers_nat");
 }

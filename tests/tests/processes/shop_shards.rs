@@ -42,6 +42,13 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     assert_eq!(names(&one_by_one(&shop, "customers")), ["Cleo", "Ana", "Ben"]);
     let found = shop.does("customers --purpose delivery --search lyon");
     assert_eq!(names(&found), ["Cleo", "Ben"]);
+    for (node, name) in [(&*second, "Yan"), (&*shop, "Zoe"), (&*second, "Xia")] {
+        node.does(&format!("set contact/{name}/name={name}"));
+    }
+    let (all, expected) = (one_by_one(&shop, "customers"), ["Cleo", "Ana", "Ben", "Zoe", "Xia", "Yan"]);
+    assert_eq!([names(&all), names(&second.does("customers"))], [expected; 2]);
+    assert_eq!(shop.items("customers --search yan")[0]["shard"], 1);
+    shop.does("remove contact/Zoe --yes");
     let his = found["items"][1]["who"]["person"].as_str().unwrap();
 
     // Ana gets his name on her own shard, where a command that went on by name would meet her.

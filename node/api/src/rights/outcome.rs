@@ -12,7 +12,7 @@ use allod_protocol::{
 };
 use serde_json::Value;
 
-use crate::{FieldJson, Time, Word, convert_all, to_texts};
+use crate::{FieldJson, RecipientJson, Time, Word, convert_all, to_texts};
 
 json_structs! {
     /// What an answer did. All of it is absent where the answer is only words.
@@ -178,6 +178,8 @@ json_structs! {
         unidentified: bool,
         /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
         unlinked: Option<GuessesJson>,
+        /// For `erase` and `rectify`: those who were handed lent values, and are to be told.
+        recipients?: Vec<RecipientJson>,
     }
 }
 

@@ -14,7 +14,7 @@ use allod_protocol::{
         schema::Schema,
         value::{Scalar, Type, Value},
     },
-    operations::view,
+    operations::{customer_list::NUMBER, view},
     peer::{
         about::NoOthers,
         petname::{EVERYBODY, NOBODY},
@@ -57,7 +57,12 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     if !written_about.is_empty() {
         api.run(NoOthers(written_about)).await?;
     }
+    let gets_number = |path: &&FieldPath| {
+        api.is_company() && path.field.as_str() == NUMBER && about.iter().all(|(record, _)| *record != path.record)
+    };
+    let numbered = items.iter().map(|item| &item.path).filter(gets_number).map(|path| path.record.clone()).collect();
     let (written, who) = api.run(command::Set { items, about }).await?;
+    crate::customer_numbers::link_records(&api, numbered).await?;
     labels::remember(&api, spelled).await?;
     Ok(WrittenJson { written: convert_all(written), told: told(who) })
 }
@@ -207,6 +212,9 @@ pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
 
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
+    if api.is_company() && request.after.is_none() {
+        api.run(allod_protocol::sharing::audit::Exported).await?;
+    }
     let page = api.answer(view::Export { kind, page: page(request.limit, request.after)? }).await?;
     Ok(ExportPageJson { exported: Time(api.now()), page })
 }

@@ -2,11 +2,15 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{ChosenOfferJson, DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, to_texts};
+use allod_api::{
+    ChosenOfferJson, DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time,
+    to_texts,
+};
 use allod_formats::{json, offer};
 use allod_protocol::{
     exchanges::offers::{self, OwnView},
-    operations::dealings::DealingsWith,
+    model::purpose::Purpose,
+    operations::{checks::ChecksWith, dealings::DealingsWith},
     step::command::{self, Mode, Page, Usage},
 };
 
@@ -16,7 +20,7 @@ use crate::server::{Api, Reply, Routes, input::read_purpose};
 const OFFERS_READ: usize = 200;
 
 pub fn routes() -> Routes {
-    routes!("peers", [dealings, read_lent])
+    routes!("peers", [dealings, read_lent, pass_on, age_checks = |ListAgeChecks { name }| Ok(ChecksWith(name))])
 }
 
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
@@ -43,7 +47,16 @@ async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
 
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     let (purposes, usage) = (Some(vec![read_purpose(&request.purpose)?]), Usage::Counted { reason: request.reason });
-    let people = vec![api.output(command::Peer { name: request.name }).await?.id];
+    lent_values(&api, request.name, purposes, usage).await
+}
+
+async fn pass_on(api: Api, PassOn { name, to, purpose, reason }: PassOn) -> Reply<ReadLentJson> {
+    let purposes = purpose.as_deref().map(read_purpose).transpose()?.map(|purpose| vec![purpose]);
+    lent_values(&api, name, purposes, Usage::Passed { to, reason }).await
+}
+
+async fn lent_values(api: &Api, name: String, purposes: Option<Vec<Purpose>>, usage: Usage) -> Reply<ReadLentJson> {
+    let people = vec![api.output(command::Peer { name }).await?.id];
     let read = api.output(command::ReadPeople { people, purposes, usage }).await?;
     let is_cut = read.iter().any(|person| person.is_cut);
     let mut answer = ReadLentJson { values: Vec::new(), live: Vec::new(), is_cut };

@@ -1,8 +1,8 @@
 //! Previews and carries out the answer to a request over Allod.
 
 use allod_api::{
-    AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RightCorrectionJson, RightPreviewJson, SentRequestJson,
-    convert_all,
+    AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RecipientJson, RightCorrectionJson, RightPreviewJson,
+    SentRequestJson, convert_all,
 };
 use allod_formats::json;
 use allod_protocol::{
@@ -73,5 +73,6 @@ async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -
         customer,
         unidentified,
         unlinked,
+        recipients: RecipientJson::merged(&convert_all::<RecipientJson>(plan.recipients)),
     })
 }

@@ -94,7 +94,7 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
         ("ImportFile" | "ExportRecords" | "Search" | "ShowGift" | "AcceptGift" | "RefuseGift", "kind") => text(NAME),
         ("ListRecords" | "ExportRecords", "after") => text(&format!("{NAME}/{ID}")),
-        ("ReadHistory" | "RunQuery", "after") => text("[0-9]{1,19}"),
+        ("ReadHistory" | "RunQuery" | "ShowThread" | "GatewayListMessages", "after") => text("[0-9]{1,19}"),
         ("WriteLetter", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
         ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "ReadLent", "reason") | (_, "account" | "customer") => {
@@ -102,7 +102,9 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         }
         (_, "reason" | "benefit") => vec![MaxLength(TEXT_MAX_BYTES)],
         (_, "q") | ("WriteTermsLetter", "who") => vec![MinLength(1)],
-        ("ReportBreach", "text") | (_, "concluded" | "runs_at") => vec![Pattern(r"[^\s\x85]".into())],
+        ("ReportBreach" | "SendMessage" | "GatewaySendMessage", "text") | (_, "concluded" | "runs_at") => {
+            vec![Pattern(r"[^\s\x85]".into())]
+        }
         ("SetItemJson", "bytes") => vec![Format("byte")],
         ("AddTerms", "name") => vec![Pattern(format!("^{ID}$")), not(Pattern("^[tsa]-".into()))],
         (_, "clauses") => list(1, vec![MinLength(1)]),

@@ -3,8 +3,9 @@
 use allod_formats::time_text::known_time;
 use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::{
+    model::path::Selector,
     sharing::{
-        agreement::{BUILT_IN_EN, BUILT_IN_FR},
+        agreement::texts,
         grant::hex,
         terms,
         terms::{DomainSignature, receipt, receipt::Receipt},
@@ -80,7 +81,7 @@ fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
 }
 
 /// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
-fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) -> Vec<Signature> {
+fn signatures(Receipt { loan, recipients, parties, negotiation, signatures, .. }: &Receipt) -> Vec<Signature> {
     let mut all = Vec::new();
     let mut add = |by, about: &str, key: &[u8], domain: &str, bytes: &[u8], signature: &[u8]| {
         let message = format!("{:02x}{}{}", domain.len(), hex(domain.as_bytes()), hex(bytes));
@@ -96,7 +97,7 @@ fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) 
             add("domain", &about, &by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature);
         }
     }
-    let statement = receipt::statement(loan);
+    let statement = receipt::statement(loan, recipients);
     for (side, signature) in signatures.iter().enumerate() {
         if let Some(signature) = signature {
             add(sides[side], "loan", &parties.signer(side).key, receipt::SIGNED_AS, statement.as_bytes(), signature);
@@ -121,7 +122,8 @@ fn agreement(receipt: &Receipt) -> Value {
             sentences: clause.sentences.iter().map(|(language, text)| Sentence { language, text }).collect(),
         }))
     } else {
-        Vec::from_iter(BUILT_IN_EN.lines().zip(BUILT_IN_FR.lines()).map(|(en, fr)| Clause {
+        let [english, french] = texts(&receipt.loan.agreement).unwrap_or_default();
+        Vec::from_iter(english.lines().zip(french.lines()).map(|(en, fr)| Clause {
             machine: None,
             sentences: vec![Sentence { language: "en", text: en }, Sentence { language: "fr", text: fr }],
         }))
@@ -132,7 +134,7 @@ fn agreement(receipt: &Receipt) -> Value {
 
 /// The receipt as JSON-LD.
 pub fn linked_data(receipt: &Receipt) -> Value {
-    let Receipt { loan, parties, holder, negotiation, .. } = receipt;
+    let Receipt { loan, recipients, parties, holder, negotiation, .. } = receipt;
     let domain = negotiation.as_ref().and_then(|one| one.domain());
     let facts = facts!(domain = domain.map_or("", |by| &by.domain));
     let [person, company] = [parties.person, parties.company].map(|party| format!("urn:allod:key:{}", hex(&party.key)));
@@ -141,22 +143,29 @@ pub fn linked_data(receipt: &Receipt) -> Value {
     let notes = [
         (negotiation.is_none(), "receipt-unsigned"),
         (negotiation.is_some() && receipt.signatures.contains(&None), "receipt-half-signed"),
+        (negotiation.is_some() && !recipients.is_empty(), "receipt-exception"),
         (domain.is_some(), "receipt-domain"),
         (domain.is_none(), "receipt-nobody"),
         (true, "receipt-limits"),
         (negotiation.is_some(), "receipt-how"),
     ];
     let notes = notes.into_iter().filter(|note| note.0).flat_map(|(_, id)| in_both(id, &facts));
-    let data =
-        loan.selectors.iter().map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() }));
+    let data = |selectors: &[Selector]| -> Value {
+        selectors.iter().map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() })).collect()
+    };
+    let others = recipients.iter().map(|one| {
+        let gets = data(&one.selectors);
+        json!({ "@type": "dpv:Recipient", "dpv:hasName": one.name, "domain": one.site, "dpv:hasPersonalData": gets })
+    });
+    let everybody: Value = std::iter::once(json!({ "@id": company })).chain(others).collect();
     let agreement = agreement(receipt);
     let kept = if loan.mode == Mode::Give { "receipt-kept-for-good" } else { "receipt-kept" };
     let mut process = json!({
         "@type": "dpv:Process",
         "dpv:hasPurpose": [{ "@id": format!("dpv:{}", loan.purpose) }],
-        "dpv:hasPersonalData": data.collect::<Value>(),
+        "dpv:hasPersonalData": data(&loan.selectors),
         "dpv:hasDataController": { "@id": company },
-        "dpv:hasRecipient": [{ "@id": company }],
+        "dpv:hasRecipient": everybody,
         "dpv:hasStorageCondition": [
             described("dpv:StorageDuration", kept),
             described("dpv:StorageLocation", "receipt-not-stated"),

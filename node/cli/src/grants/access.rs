@@ -10,7 +10,7 @@ use crate::{
     terminal::{
         CliError, Done, PagingArgs, Session,
         forms::{name_thing, say_with_try},
-        screen::{is_json, lang, local_time, note, note_more, print, say, translate, with_try},
+        screen::{is_json, lang, local_time, note, note_more, print, print_lines, say, translate, with_try},
     },
 };
 
@@ -47,6 +47,9 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     for grant in &all {
         let who = shown::unproven_of(session, &grant.peer).await;
         print(&format!("{} {who}", sentence(path, grant)))?;
+        if !grant.is_held() {
+            print_lines(crate::recipients::reached(&grant.peer, &grant.recipients))?;
+        }
         if has(grant) {
             let id = if grant.is_gift() { "gift-stop" } else { "grant-take-back" };
             print(&format!("    {}", translate(msg!(id, grant = &grant.grant))))?;

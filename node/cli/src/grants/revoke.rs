@@ -19,7 +19,7 @@ use crate::{
         CliError, Consent, Done, PagingArgs, Session,
         forms::{name_thing, name_things, say_with_try},
         row::tabulate,
-        screen::{draw, note, say},
+        screen::{draw, note, print_lines, say},
     },
 };
 
@@ -88,6 +88,7 @@ fn say_revoked(answer: &RevokedJson) -> Done {
         return Ok(());
     }
     super::say_heard(&answer.told, Some(answer))?;
+    print_lines(crate::recipients::reached(peer, &answer.recipients))?;
     if answer.downloaded {
         say(msg!("revoke-downloaded", peer))?;
     }

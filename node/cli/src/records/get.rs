@@ -5,7 +5,7 @@
 
 use std::io::{self, IsTerminal};
 
-use allod_api::{FieldJson, ListRecords, ReadFields, ReadHistory, RecordJson, value_text};
+use allod_api::{FieldJson, ListRecords, PassOn, ReadFields, ReadHistory, RecordJson, claims_age, value_text};
 use allod_messages::plain_lines;
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
@@ -28,7 +28,7 @@ const FIELDS_SHOWN: usize = 6;
 
 #[derive(Args)]
 pub struct GetArgs {
-    #[arg(required = true, value_name = "PATH")]
+    #[arg(required_unless_present = "recipient", value_name = "PATH")]
     paths: Vec<String>,
     #[arg(long, value_name = "PEER")]
     from: Option<String>,
@@ -36,11 +36,20 @@ pub struct GetArgs {
     purpose: Option<String>,
     #[arg(long, value_name = "TEXT", requires = "from")]
     reason: Option<String>,
+    #[arg(long = "for", value_name = "NAME", requires = "from", conflicts_with = "paths")]
+    recipient: Option<String>,
 }
 
 pub async fn get(session: &Session, args: GetArgs) -> Done {
+    if let Some((from, to)) = args.from.as_ref().zip(args.recipient) {
+        let request = PassOn::new(from, to).purpose(args.purpose).reason(args.reason.unwrap_or_default());
+        return crate::recipients::pass_on(session, request).await;
+    }
     let request = ReadFields::new(&args.paths).from(args.from).purpose(args.purpose).reason(args.reason);
     let items = session.answer(request).await?.items;
+    if items.iter().any(|item| item.peer.is_some() && item.source != SOURCE_COMPUTED && claims_age(&item.path)) {
+        notice("checked-their-word");
+    }
     if let ([path], [item]) = (&args.paths[..], &items[..])
         && path.parse::<FieldPath>().is_ok()
     {

@@ -111,6 +111,9 @@ pub fn say_left_out(sent: &SentRequestJson) -> Done {
 /// Prints what the answer did.
 pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
     let outcome = &request.outcome;
+    if request.corrects_check() {
+        say("checked-needs-new")?;
+    }
     outcome.lists().into_iter().try_for_each(|(heading, tallies)| print(&list(heading, tallies)))?;
     if let Some(until) = outcome.kept_until {
         say(msg!("rights-kept-until", until))?;
@@ -154,6 +157,7 @@ async fn preview(session: &Session, request: &RequestJson, include: &[String]) -
 
     let all = [
         touched(request, &preview),
+        crate::recipients::to_tell(&preview.recipients),
         unlinked("rights-included", &included, 0),
         unlinked("rights-probable", &others, guesses.more),
         (!others.is_empty()).then(|| translate("rights-probable-how")),

@@ -46,12 +46,12 @@ async fn download_customers(
     DownloadCustomers { body: request }: DownloadCustomers,
 ) -> Reply<CustomerFileJson> {
     let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
-    let wanted = wanted(search, purpose)?;
+    let wanted = wanted(&api, search, purpose).await?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
     let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
     let found = roster::current(&api).await?.find(&wanted, api.now());
     let mut elsewhere = others.get(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose))).await;
-    elsewhere.retain(|(_, order)| order.found > 0);
+    elsewhere.retain(|(_, order)| order.found > order.unconnected);
     let missing = others.missing().first().copied();
     if found.is_empty() && elsewhere.is_empty() {
         return Err(missing.map_or_else(|| Refusal::NothingToDownload {}.into(), away));
@@ -78,7 +78,7 @@ async fn download_customers(
 }
 
 async fn download_rows(api: Api, DownloadRows { id, body: request }: DownloadRows) -> Reply<Items<ListedCustomerJson>> {
-    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let known = api.output(downloads::ListDownloads).await?;
     let id = DownloadId::whole(&id).filter(|id| known.iter().all(|view| view.download.id != *id));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;

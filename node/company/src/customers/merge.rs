@@ -72,7 +72,12 @@ mod tests {
 
     #[test]
     fn a_page_takes_from_each_shard_those_who_did_something_last() {
-        let order = |changed: &[u64]| CustomerOrderJson { found: 9, purposes: Vec::new(), changed: changed.to_vec() };
+        let order = |changed: &[u64]| CustomerOrderJson {
+            found: 9,
+            unconnected: 0,
+            purposes: Vec::new(),
+            changed: changed.to_vec(),
+        };
         let orders = [(0, order(&[90, 50, 40, 10])), (1, order(&[80, 70, 60, 5])), (2, order(&[1]))];
         assert_eq!(Vec::from_iter(shares(&orders, 2, 3)), [(0, (1, 1)), (1, (1, 2))]);
     }

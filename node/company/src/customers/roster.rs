@@ -12,8 +12,8 @@ use std::{
 };
 
 use allod_api::CustomerNameJson;
-use allod_app::server::Api;
-use allod_core::failure::Failure;
+use allod_app::{customer_numbers::link_numbers, server::Api};
+use allod_core::{failure::Failure, index::Index};
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -57,6 +57,10 @@ const PAUSE: Duration = Duration::from_millis(250);
 pub struct Roster {
     cursor: Option<Cursor>,
     key: RandomState,
+    /// When it first read the feed.
+    began: Option<Timestamp>,
+    /// The numbers of those who have connected since then, until the records that carry them are linked.
+    new_numbers: HashSet<String>,
     /// They are boxed, since a table that grows has room for three times as many for a moment.
     pub people: HashMap<RelationshipId, Box<Customer>>,
     /// What the last activities were about. Most customers lend the same, and a list each would double the roster.
@@ -125,7 +129,9 @@ impl Customer {
 
 /// What is looked for.
 pub struct CustomerFilter {
-    words: Vec<String>,
+    pub words: Vec<String>,
+    /// For each customer, one bit for each word that stands in the company's own contact record about them.
+    pub in_contacts: HashMap<RelationshipId, u64>,
     /// Only those who lend for it are wanted, and the words are also looked for in what they lend for it.
     pub purpose: Option<Purpose>,
 }
@@ -135,7 +141,12 @@ impl CustomerFilter {
         let mut words = words(search);
         // Signs alone find nobody, rather than everybody.
         words.extend((words.is_empty() && !search.trim().is_empty()).then(|| search.to_owned()));
-        Self { words, purpose }
+        words.truncate(Index::SEARCH_WORDS_MAX);
+        Self { words, in_contacts: HashMap::new(), purpose }
+    }
+
+    fn is_in_contact(&self, customer: RelationshipId, place: usize) -> bool {
+        self.in_contacts.get(&customer).is_some_and(|met| (met >> place) & 1 == 1)
     }
 
     /// Whether a customer fits by what the engine has just read.
@@ -143,7 +154,9 @@ impl CustomerFilter {
         let searched = searched(&view.name, view.customer.as_deref());
         let is_lent = |word: &String| view.loans.iter().flat_map(lent_words).any(|lent| lent == *word);
         (self.purpose.is_none() || !view.loans.is_empty())
-            && self.words.iter().all(|word| searched.contains(word.as_str()) || is_lent(word))
+            && self.words.iter().enumerate().all(|(place, word)| {
+                searched.contains(word.as_str()) || self.is_in_contact(view.id, place) || is_lent(word)
+            })
     }
 }
 
@@ -181,17 +194,19 @@ impl Roster {
     }
 
     /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
-    /// number, or a whole word of a value.
+    /// number, the company's contact record, or a whole word of a value.
     pub fn find(&self, wanted: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
         let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
         let words = Vec::from_iter(wanted.words.iter().map(|word| (word.as_str(), hash(word))));
-        let fits = |one: &Customer| {
+        let fits = |id: RelationshipId, one: &Customer| {
             wanted.purpose.as_ref().is_none_or(|wanted| one.purposes(now).any(|purpose| purpose == wanted))
-                && words.iter().all(|(word, hash)| {
-                    one.searched.contains(word) || hash.is_some_and(|hash| one.words.contains(&hash))
+                && words.iter().enumerate().all(|(place, (word, hash))| {
+                    one.searched.contains(word)
+                        || wanted.is_in_contact(id, place)
+                        || hash.is_some_and(|hash| one.words.contains(&hash))
                 })
         };
-        let found = self.people.iter().filter(|(_, one)| fits(one));
+        let found = self.people.iter().filter(|(id, one)| fits(**id, one));
         found.map(|(id, one)| (Reverse(one.changed), *id)).sorted_unstable().map(|(_, id)| id).collect()
     }
 
@@ -200,6 +215,10 @@ impl Roster {
     }
 
     fn put(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
+        let was_connected = self.people.get(&view.id).is_some_and(|known| known.state != PeerState::Pending);
+        if !was_connected && self.began.is_some_and(|began| began <= view.since) {
+            self.new_numbers.extend(view.customer.clone());
+        }
         // Small loans come first, so that a long column can't keep an address from being found.
         view.loans.sort_by_key(|loan| loan.records.len());
         let (mut purposes, mut words) = (Vec::<(Purpose, Timestamp)>::new(), Vec::new());
@@ -238,6 +257,7 @@ impl Roster {
 
     /// Reads the feed to its end. If this is cut short, the roster is still right up to its cursor.
     async fn catch_up(&mut self, api: &Api) -> Result<(), Failure> {
+        self.began.get_or_insert_with(|| api.now());
         loop {
             let page = api.output(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
             if page.is_restarted {
@@ -310,12 +330,15 @@ pub async fn forget(api: &Api) {
     *api.kept::<Mutex<Roster>>().lock().await = Roster::default();
 }
 
-/// Brings a company's roster up to date, as after unlocking.
+/// Brings a company's roster up to date, as after unlocking, and links the records of those who came with a number.
 pub async fn prepare(api: Api) {
-    if api.is_company() {
-        // Whoever needs the roster meets the same failure, and reports it.
-        let _ = current(&api).await;
+    if !api.is_company() {
+        return;
     }
+    // Whoever needs the roster meets the same failure, and reports it.
+    let Ok(numbers) = current(&api).await.map(|mut roster| std::mem::take(&mut roster.new_numbers)) else { return };
+    // If this fails, the screen of each such record still offers the link.
+    let _ = link_numbers(&api, numbers).await;
 }
 
 /// Keeps the roster up to date until the node stops, so that no screen has much to catch up with.

@@ -4,9 +4,10 @@ use std::{cmp::Reverse, collections::HashSet};
 
 use allod_api::{
     CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
-    ListCustomers, ShowCustomerNews, ShowCustomerOrder, Time,
+    ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews, ShowCustomerOrder, Time,
 };
 use allod_app::{
+    index::with_index,
     server::{Api, Reply, Routes, input::rows_to_skip, page},
     shards::{Others, Positions},
 };
@@ -27,7 +28,7 @@ use futures::future::join;
 use super::{
     roster,
     roster::CustomerFilter,
-    rows::{row, wanted},
+    rows::{row, unconnected_row, wanted},
 };
 use crate::customers::{merge, merge::NAMED};
 
@@ -39,7 +40,7 @@ pub fn routes() -> Routes {
 }
 
 async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Reply<CustomerTableJson> {
-    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let Page { limit, after } = page(request.limit, request.after.clone())?;
     let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
     let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
@@ -51,20 +52,45 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
 }
 
 async fn own_table(api: &Api, wanted: &CustomerFilter, skipped: usize, limit: usize) -> Reply<CustomerTableJson> {
-    let (roster, now) = (roster::current(api).await?, api.now());
-    let found = roster.find(wanted, now);
+    let found = roster::current(api).await?.find(wanted, api.now());
     let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
+    let (unconnected, rest) =
+        unconnected(api, wanted, skipped.saturating_sub(found.len()), limit - people.len()).await?;
+    let shown = people.clone();
+    let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
     let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
     let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
+    let (roster, now) = (roster::current(api).await?, api.now());
     let fitting = views.iter().filter(|view| wanted.fits(view));
-    let items = Vec::from_iter(fitting.map(|view| row(&roster, view, COLUMN_LISTED)));
-    let end = skipped + people.len();
+    let mut items = Vec::from_iter(fitting.map(|view| ListedCustomerJson {
+        contact: contacts.remove(&view.id).map(|(record, fields)| OwnContactJson { record, fields }),
+        ..row(&roster, view, COLUMN_LISTED)
+    }));
+    let (all, end) = (found.len() + unconnected, skipped + people.len() + rest.len());
+    let unfitting = people.len() - items.len();
+    items.extend(rest);
     Ok(CustomerTableJson {
-        next: (end < found.len()).then(|| end.to_string()),
-        found: found.len() - (people.len() - items.len()),
+        next: (end < all).then(|| end.to_string()),
+        found: all - unfitting,
+        unconnected,
         purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
         items,
     })
+}
+
+/// How many customers fit who are only in the company's own records, and a page of them. None lends for a purpose.
+async fn unconnected(
+    api: &Api,
+    wanted: &CustomerFilter,
+    skipped: usize,
+    limit: usize,
+) -> Reply<(usize, Vec<ListedCustomerJson>)> {
+    if wanted.purpose.is_some() {
+        return Ok((0, Vec::new()));
+    }
+    let (words, [skip, limit]) = (wanted.words.clone(), [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX)));
+    let (count, contacts) = with_index(api, move |index| index.unconnected(&words, skip, limit)).await?;
+    Ok((count, contacts.into_iter().map(unconnected_row).collect()))
 }
 
 /// A page of all shards' customers, so many rows after `at`. The order is settled before any value is read, so that
@@ -105,12 +131,16 @@ async fn whole_table(
         tables.iter().find(|(known, _)| known == shard).map_or(order.found, |(_, table)| table.found)
     };
     let found = orders.iter().map(found_on).sum();
-    let mut items = Vec::from_iter(tables.into_iter().flat_map(|(_, table)| table.items));
-    items.sort_by_key(|one| Reverse(one.last.as_ref().map_or(one.since, |last| last.at)));
+    let of_shard = |(shard, table): (u8, CustomerTableJson)| {
+        table.items.into_iter().map(move |one| ListedCustomerJson { shard: Some(shard), ..one })
+    };
+    let mut items = Vec::from_iter(tables.into_iter().flat_map(of_shard));
+    items.sort_by_key(|one| (Reverse(one.last.as_ref().map(|last| last.at).or(one.since)), one.shard));
     Ok(CustomerTableJson {
         next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
         purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
         found,
+        unconnected: orders.iter().map(|(_, order)| order.unconnected).sum(),
         items,
     })
 }
@@ -122,17 +152,20 @@ fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
 }
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
-    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
 }
 
 async fn own_order(api: &Api, wanted: &CustomerFilter, skipped: usize, first: usize) -> Reply<CustomerOrderJson> {
+    let (unconnected, _) = unconnected(api, wanted, 0, 0).await?;
     let (roster, now) = (roster::current(api).await?, api.now());
     let found = roster.find(wanted, now);
+    let changed = found.iter().map(|id| roster.people[id].changed.as_millis());
     Ok(CustomerOrderJson {
-        found: found.len(),
+        found: found.len() + unconnected,
+        unconnected,
         purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
-        changed: found.iter().skip(skipped).take(first).map(|id| roster.people[id].changed.as_millis()).collect(),
+        changed: changed.chain(std::iter::repeat_n(0, unconnected)).skip(skipped).take(first).collect(),
     })
 }
 

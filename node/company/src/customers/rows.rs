@@ -1,29 +1,63 @@
 //! The filter and the rows that the table of customers and its downloads share.
 
-use allod_api::{ListedCustomerJson, ListedLoanJson, Time};
-use allod_app::server::{bad_parameter, input::read_purpose};
-use allod_core::failure::Failure;
-use allod_protocol::step::command::PersonView;
+use allod_api::{CustomerNameJson, ListedCustomerJson, ListedLoanJson, OwnContactJson, Time};
+use allod_app::{
+    index::with_index,
+    server::{Api, Reply, bad_parameter, input::read_purpose},
+};
+use allod_messages::{
+    record_text::{name_in, text_in},
+    things::parts,
+};
+use allod_protocol::{
+    operations::customer_list::NUMBER,
+    step::command::{PeerState, PersonView},
+};
+use serde_json::Value;
 
 use super::roster::{CustomerFilter, Roster};
 
 /// The longest search, in bytes.
 const SEARCH_MAX_BYTES: usize = 256;
 
-pub fn wanted(search: Option<&str>, purpose: Option<&str>) -> Result<CustomerFilter, Failure> {
+pub async fn wanted(api: &Api, search: Option<&str>, purpose: Option<&str>) -> Reply<CustomerFilter> {
     let search = search.unwrap_or_default();
     if search.len() > SEARCH_MAX_BYTES {
         return Err(bad_parameter("search", &format!("is longer than {SEARCH_MAX_BYTES} bytes")));
     }
-    Ok(CustomerFilter::new(search, purpose.map(read_purpose).transpose()?))
+    let mut filter = CustomerFilter::new(search, purpose.map(read_purpose).transpose()?);
+    if !filter.words.is_empty() {
+        let words = filter.words.clone();
+        filter.in_contacts = with_index(api, move |index| index.customers_with(&words)).await?;
+    }
+    Ok(filter)
 }
 
 pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
     ListedCustomerJson {
         who: roster.who(view.id),
-        state: view.state.into(),
-        since: Time(view.since),
+        connected: view.state != PeerState::Closed,
+        state: Some(view.state.into()),
+        since: Some(Time(view.since)),
+        contact: None,
+        shard: None,
         lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
         last: roster.last_deed(view.id).as_ref().map(Into::into),
+    }
+}
+
+/// The row of a customer who is only in the company's own records.
+pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson {
+    let [name, customer] = [name_in(&fields), text_in(&fields, NUMBER)].map(|text| (!text.is_empty()).then_some(text));
+    let name = name.unwrap_or_else(|| parts(&record).1.to_owned());
+    ListedCustomerJson {
+        who: CustomerNameJson { person: String::new(), name, self_named: false, customer },
+        connected: false,
+        state: None,
+        since: None,
+        contact: Some(OwnContactJson { record, fields }),
+        shard: None,
+        lent: Vec::new(),
+        last: None,
     }
 }

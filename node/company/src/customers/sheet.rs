@@ -10,7 +10,7 @@ use allod_messages::{
     locale::{Locale, time},
     plain, things,
 };
-use allod_protocol::{model::value::Type, step::command::PeerState};
+use allod_protocol::model::value::Type;
 use itertools::Itertools;
 
 /// Most columns of values. Customers choose what they lend, and the rarest things share one more column.
@@ -61,7 +61,7 @@ impl Sheet {
             one.who.customer.clone().unwrap_or_default(),
             one.who.person.clone(),
             time(&one.since).and_then(|since| locale.local_date(since)).map(|day| day.to_string()).unwrap_or_default(),
-            word(one.state != PeerState::Closed),
+            word(one.connected),
             lends.join(" | "),
         ];
         let mut values = BTreeMap::<&str, Vec<String>>::new();

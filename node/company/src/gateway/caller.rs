@@ -4,7 +4,11 @@ use allod_api::ToldJson;
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
-    model::{id::RelationshipId, refusal::Refusal},
+    model::{
+        audit::{Actor, ActorKind},
+        id::RelationshipId,
+        refusal::Refusal,
+    },
     sharing::{
         api_keys::{ApiKey, SecretHash},
         feed::FindPerson,
@@ -21,6 +25,11 @@ pub struct Caller {
 }
 
 impl Caller {
+    /// The key as the audit names it.
+    pub fn actor(&self) -> Actor {
+        Actor { kind: ActorKind::Key, id: self.key.id.into(), name: self.key.name.clone() }
+    }
+
     /// The system that the key belongs to.
     pub fn system(&self) -> Result<String, NodeRefusal> {
         self.key.system.clone().ok_or(NodeRefusal::NeedsSystem {})

@@ -114,7 +114,7 @@ fn checked(address: &str, has_tls: bool) -> Result<String, NodeRefusal> {
 }
 
 /// This machine's address on its default route, or else its first that others may reach.
-fn own_address(any: IpAddr) -> IpAddr {
+pub(crate) fn own_address(any: IpAddr) -> IpAddr {
     // Connecting a UDP socket sends nothing. These addresses are reserved for documentation.
     let far = if any.is_ipv4() { "192.0.2.1:9" } else { "[2001:db8::1]:9" };
     let routed = UdpSocket::bind((any, 0)).and_then(|socket| socket.connect(far).and_then(|()| socket.local_addr()));

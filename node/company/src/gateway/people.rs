@@ -1,8 +1,8 @@
 //! The gateway's calls about one customer: what they lend, their number, a use, and a record for them.
 
 use allod_api::{
-    ChangedPersonJson, GatewayGiveRecord, GatewayReadPerson, GatewaySendInvoice, GatewaySetCustomer, GatewayUsed,
-    GivenJson, LentRecordJson, PersonJson, Time,
+    ChangedPersonJson, GatewayGiveRecord, GatewayPassed, GatewayReadPerson, GatewaySendInvoice, GatewaySetCustomer,
+    GatewayUsed, GivenJson, LentRecordJson, PassedJson, PersonJson, Time, convert_all,
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
@@ -13,7 +13,9 @@ use allod_core::failure::NodeRefusal;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
-    peer::{naming::SetCustomer, petname::EVERYBODY},
+    operations::checks::ChecksWith,
+    operations::customer_list::Label,
+    peer::petname::EVERYBODY,
     sharing::api_keys::Scope,
     step::command::{self, LoanView, PersonView, Usage},
 };
@@ -48,12 +50,21 @@ pub async fn read_person(api: Api, caller: Caller, request: GatewayReadPerson) -
     let PersonView { id, customer, state, loans, is_cut, .. } =
         read(&api, command::ReadPeople { people, purposes, usage }).await?;
     let lent = loans.into_iter().flat_map(lent).collect();
-    Ok(PersonJson { person: id.long(), customer, state: state.into(), lent, cut: is_cut })
+    let reads_age = caller.key.scopes.contains(&Scope::Read(read_purpose("AgeVerification")?));
+    let checked = if reads_age { Some(convert_all(api.output(ChecksWith(id.long())).await?)) } else { None };
+    Ok(PersonJson { person: id.long(), customer, state: state.into(), lent, cut: is_cut, checked })
+}
+
+pub async fn passed(api: Api, caller: Caller, request: GatewayPassed) -> Reply<PassedJson> {
+    let (people, purposes) = (vec![person(&api, request.person).await?], Some(caller.key.purposes()));
+    let usage = Usage::Passed { to: request.to, reason: request.reason };
+    let PersonView { loans, is_cut, .. } = read(&api, command::ReadPeople { people, purposes, usage }).await?;
+    Ok(PassedJson { lent: loans.into_iter().flat_map(lent).collect(), cut: is_cut })
 }
 
 pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
     let peer = person(&api, request.person).await?.long();
-    let id = api.output(SetCustomer { peer, customer: request.customer }).await?;
+    let id = allod_app::customer_numbers::renumber(&api, peer, Label::Customer(request.customer)).await?;
     let again = command::ReadPeople { people: vec![id], purposes: Some(Vec::new()), usage: Usage::NoValues };
     Ok(ChangedPersonJson { person: id.long(), customer: read(&api, again).await?.customer })
 }

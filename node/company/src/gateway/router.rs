@@ -5,7 +5,7 @@ use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
 use serde_json::json;
 
-use super::{api_key_check::require_scope, connect, feed, metrics, people, rights, selling};
+use super::{api_key_check::require_scope, connect, feed, metrics, people, rights, selling, threads};
 use crate::{
     codes,
     shards::router::{Port, around},
@@ -29,17 +29,18 @@ macro_rules! scope {
     };
 }
 
-fn scopes() -> [(&'static str, Routes); 10] {
+fn scopes() -> [(&'static str, Routes); 11] {
     [
         scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
         scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
         scope!("ask", [connect::ask]),
         scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
-        scope!("read", [people::read_person, people::used]),
+        scope!("read", [people::read_person, people::used, people::passed]),
         scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
         scope!("offers", [selling::list_intents, selling::make_quote]),
         scope!("offers", [selling::list_offers, selling::publish_offer, selling::show_offer, selling::withdraw_offer]),
+        scope!("messages", [threads::list_messages, threads::send_message]),
         scope!("metrics", [metrics::metrics]),
     ]
 }

@@ -124,7 +124,10 @@ impl Server {
         let is_open = request.method() == Method::GET && uri.path() == router::DOCUMENT;
         if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
             match self.keys.authenticate(request.headers(), slot).await {
-                Ok(caller) => request.extensions_mut().insert(caller),
+                Ok(caller) => {
+                    request.extensions_mut().insert(caller.actor());
+                    request.extensions_mut().insert(caller)
+                }
                 Err(failure) => {
                     let is_unchecked = failure.code == Code::Unreachable && uri.path() == GatewayMetrics::ROUTE.path;
                     let metrics = is_unchecked.then(|| super::metrics::for_known_reader(&self.api, request.headers()));

@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_api::{ErrorJson, Operation};
+use allod_api::{ErrorJson, LOGIN_HEADER, Operation};
 use allod_app::server::{
     Api, ApiError,
     input::{Whole, peek},
@@ -105,7 +105,8 @@ impl Call {
         self.handler.clone().run(Request::from_parts(self.head.clone(), Body::empty())).await
     }
 
-    /// The response of a shard's writer. Of the headers, it gets a program's key or those that describe the body.
+    /// The response of a shard's writer. Of the headers, it gets a program's key, or else an employee's login and
+    /// those that describe the body.
     pub async fn pass_to(&self, shard: u8) -> Result<Response, Failure> {
         let body = self.head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
         let mut request = Request::new(Body::from(body));
@@ -118,8 +119,8 @@ impl Call {
             headers.extend(given.get(AUTHORIZATION).map(|key| (AUTHORIZATION, key.clone())));
             return self.shards.send(shard, request).await;
         }
-        let of_the_body = given.iter().filter(|(name, _)| name.as_str().starts_with("content-"));
-        headers.extend(of_the_body.map(|(name, value)| (name.clone(), value.clone())));
+        let kept = given.iter().filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);
+        headers.extend(kept.map(|(name, value)| (name.clone(), value.clone())));
         self.shards.control(shard, request).await
     }
 

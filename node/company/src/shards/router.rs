@@ -157,5 +157,7 @@ impl Transport for ToShard {
 fn clients(api: &Api) -> Result<ShardClients, Failure> {
     let Some(shards) = api.shards() else { return Ok(Vec::new()) };
     let others = shards.numbers()?.into_iter().filter(|shard| *shard != shards.own());
-    Ok(others.map(|shard| (shard, Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)))).collect())
+    Ok(others
+        .map(|shard| (shard, Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)).acting_for(api.login())))
+        .collect())
 }

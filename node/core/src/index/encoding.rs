@@ -1,7 +1,7 @@
 //! The bytes in which the index holds a record. They never leave memory, so they may change with any release.
 //!
 //! ```text
-//! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], id, fields
+//! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], [customer], id, fields
 //! field:  flags and type u8, name, [time u64, source], text, [searched text]
 //! ```
 //!
@@ -55,6 +55,7 @@ const FLAGS_AT: usize = 16;
 
 const IS_LINKED: u8 = 1;
 const HAS_GIVER: u8 = 2;
+const HAS_CUSTOMER: u8 = 4;
 
 const TYPE_BITS: u8 = 15;
 const WAITS: u8 = 16;
@@ -66,8 +67,11 @@ const HAS_SEARCHED: u8 = 64;
 pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let start = into.len();
     into.extend([0; FLAGS_AT]);
-    into.push(flag(record.is_linked, IS_LINKED) | flag(record.giver.is_some(), HAS_GIVER));
-    into.extend(record.giver.iter().flat_map(RelationshipId::as_bytes));
+    // Only the table of customers needs it, and a company has many more records of other kinds.
+    let customer = record.customer.filter(|_| record.kind == "contact");
+    let ids = flag(record.giver.is_some(), HAS_GIVER) | flag(customer.is_some(), HAS_CUSTOMER);
+    into.push(flag(record.is_linked, IS_LINKED) | ids);
+    into.extend(record.giver.iter().chain(&customer).flat_map(RelationshipId::as_bytes));
     put_text(record.id, into);
     let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
     let (is_given, mut has_start) = (record.id.starts_with(ID_PREFIX), false);
@@ -179,6 +183,12 @@ impl<'a> Record<'a> {
         giver.copied().map(RelationshipId::from_bytes)
     }
 
+    /// The customer whom a contact is about.
+    pub(super) fn customer(self) -> Option<RelationshipId> {
+        let customer = self.after_giver().first_chunk().filter(|_| self.0[FLAGS_AT] & HAS_CUSTOMER != 0);
+        customer.copied().map(RelationshipId::from_bytes)
+    }
+
     pub(super) fn id(self) -> &'a [u8] {
         take_text(&mut self.after_head()).unwrap_or_default()
     }
@@ -222,6 +232,10 @@ impl<'a> Record<'a> {
     }
 
     fn after_head(self) -> &'a [u8] {
+        &self.after_giver()[self.customer().map_or(0, |customer| customer.as_bytes().len())..]
+    }
+
+    fn after_giver(self) -> &'a [u8] {
         &self.0[FLAGS_AT + 1 + self.giver().map_or(0, |giver| giver.as_bytes().len())..]
     }
 }

@@ -1,7 +1,5 @@
 //! Finds a company's records by whether they are linked, which means about one customer or about everybody.
 
-use allod_protocol::operations::customer_list::NUMBER;
-
 use super::{
     Index,
     encoding::{Record, as_str},
@@ -12,7 +10,7 @@ use super::{
 /// Phone numbers are compared by this many last digits, so that a country's prefix makes no difference.
 const PHONE_DIGITS: usize = 9;
 /// Part of the name of each field that holds a phone number.
-const PHONE: &str = "phone";
+pub(super) const PHONE: &str = "phone";
 /// Most records that one look-up returns.
 const FOUND_MAX: usize = 1_000;
 /// Most words of one look-up. Further ones are ignored.
@@ -39,28 +37,6 @@ pub fn phone_key(text: &str) -> Option<String> {
 }
 
 impl Index {
-    /// How many contacts are linked, or are not. The company's own card is none of them.
-    #[must_use]
-    pub fn count_contacts(&self, are_linked: bool) -> u64 {
-        self.listed(are_linked).count() as u64
-    }
-
-    /// A page of these contacts, by name.
-    #[must_use]
-    pub fn contacts(&self, are_linked: bool, skip: u32, limit: u32) -> Vec<String> {
-        page(self.listed(are_linked).collect(), Record::by_name, skip, limit).map(|one| one.path("contact")).collect()
-    }
-
-    /// Each record about nobody that carries a customer number, with that number.
-    #[must_use]
-    pub fn unlinked_numbers(&self) -> Vec<(String, String)> {
-        let numbered = |(kind, record): (&str, Record<'_>)| {
-            let number = record.fields().find(|field| field.name == NUMBER.as_bytes())?;
-            Some((record.path(kind), as_str(number.text).to_owned()))
-        };
-        self.all_unlinked().filter_map(numbered).collect()
-    }
-
     /// Up to 1,000 records about nobody, by the order of their paths.
     #[must_use]
     pub fn unlinked(&self, lookup: Lookup<'_>) -> Vec<String> {
@@ -100,14 +76,5 @@ impl Index {
             paths.extend(first.map(|record| record.path(kind)));
         }
         paths
-    }
-
-    fn all_unlinked(&self) -> impl Iterator<Item = (&str, Record<'_>)> {
-        let all = self.tables.iter().flat_map(|(kind, table)| table.pages.records().map(|one| (kind.as_str(), one)));
-        all.filter(|(_, record)| !record.is_linked())
-    }
-
-    fn listed(&self, are_linked: bool) -> impl Iterator<Item = Record<'_>> {
-        self.of_kind("contact").filter(move |record| record.is_linked() == are_linked && record.id() != b"me")
     }
 }

@@ -117,9 +117,28 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
         assert_eq!(index.unlinked(lookup), ["contact/a"]);
     }
     assert_eq!([Lookup::Words("emi rou"), Lookup::Beginnings("emi rou")].map(|one| index.unlinked(one).len()), [0, 2]);
-    assert_eq!(index.unlinked_numbers(), [("contact/b".to_owned(), "17".to_owned())]);
-    assert_eq!(index.contacts(false, 0, 9), ["contact/a", "contact/b"]);
-    assert_eq!([true, false].map(|are_linked| index.count_contacts(are_linked)), [1, 2]);
+}
+
+#[test]
+fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
+    let mut index = index_of(&[
+        ("contact/a", &[("given_name", "Émile"), ("family_name", "Bernard"), ("phone", "06 12 34 56 78")]),
+        ("contact/b", &[("name", "Anne Bernard"), ("customer_number", "17"), ("city", "Lyon")]),
+        ("contact/given-1", &[("name", "Eve Bernard"), ("customer_number", "17")]),
+        ("contact/me", &[("name", "Cave Bernard")]),
+    ]);
+    let (zoe, hers) = (RelationshipId::from_bytes([7; 16]), [("name", "Zoé Bernard"), ("customer_number", "17")]);
+    index.put(&Scanned { is_linked: true, customer: Some(zoe), ..record("contact/z", &hers) });
+    index.put(&Scanned { is_linked: true, customer: Some(zoe), ..record("contact/y", &[("name", "Her son")]) });
+    let words = |text: &str| Vec::from_iter(text.split_whitespace().map(str::to_owned));
+    let found = |text| Vec::from_iter(index.unconnected(&words(text), 0, 9).1.into_iter().map(|(record, _)| record));
+    assert_eq!([found(""), found("ernard")], [["contact/b", "contact/a"]; 2]);
+    assert_eq!(found("bernard ly"), ["contact/b"]);
+    assert_eq!([found("emile"), found("33612345678")], [["contact/a"]; 2]);
+    assert!(found("yon").is_empty() && found("@").is_empty());
+    assert_eq!(Vec::from_iter(index.customers_with(&words("lyon zoe"))), [(zoe, 0b10)]);
+    assert_eq!(index.contacts_of(&[zoe])[&zoe].0, "contact/z");
+    assert_eq!(index.unlinked_with_numbers(&["17".to_owned()].into()), ["contact/b"]);
 }
 
 #[test]
@@ -224,7 +243,7 @@ fn field(name: &str, value: Value) -> ScannedField<'_> {
 fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> Scanned<'a> {
     let (kind, id) = path.split_once('/').unwrap();
     let fields = fields.iter().map(|(name, text)| field(name, Value::text(*text))).collect();
-    Scanned { kind, id, fields, is_linked: false, giver: None }
+    Scanned { kind, id, fields, is_linked: false, customer: None, giver: None }
 }
 
 fn waiting(mut record: Scanned<'_>) -> Scanned<'_> {

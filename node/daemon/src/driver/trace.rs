@@ -68,9 +68,6 @@ impl fmt::Display for Effect<'_> {
 
 /// The name of a command or a task, without its fields.
 fn name(command: &AnyCommand) -> String {
-    if let AnyCommand::Noting { 1: inner, .. } = command {
-        return name(inner);
-    }
-    let shown = format!("{command:?}");
+    let shown = format!("{:?}", command.bare());
     shown.trim_start_matches("Task(").split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
 }

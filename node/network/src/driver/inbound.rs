@@ -39,6 +39,11 @@ impl SwarmLoop {
             SwarmEvent::ConnectionEstablished { peer_id, connection_id, endpoint, .. } => {
                 let origin = addresses::origin(endpoint.get_remote_address()).filter(|_| endpoint.is_listener());
                 self.on_established(peer_id, connection_id, origin);
+                if endpoint.is_listener()
+                    && let Some(state) = self.links.of_peer(&peer_id)
+                {
+                    state.called_from = crate::reach::public_ip(endpoint.get_remote_address());
+                }
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {

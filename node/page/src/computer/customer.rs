@@ -3,11 +3,14 @@
 //! It shows no lent value, so opening it does not count as a use. Values are shown only after a form names a purpose.
 //! The screens on which the company acts are in the folder beside it.
 
+mod age;
 mod asking;
 mod domain;
 mod invoice;
 mod labels;
 mod leak;
+mod recipients;
+mod record;
 mod terms;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,11 +50,14 @@ const RECORD_VALUES_SHOWN: usize = 5;
 
 pub fn routes() -> Routes {
     Routes::new().get("/customers/{id}", one).get_post("/customers/{id}/values", to_customer, show_values).merge([
+        age::routes,
         asking::routes,
         domain::routes,
         invoice::routes,
         labels::routes,
         leak::routes,
+        recipients::routes,
+        record::routes,
         terms::routes,
     ])
 }
@@ -165,13 +171,18 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 }
             }
         }
+        (crate::threads::button(&peer))
         (requests(&dealings))
         (selling::chosen_by_customer(&dealings.chosen))
+        (record::section(&dealings.contact, &lent))
         (lends(&context, &peer, &loans))
+        (recipients::section(&context, &peer, &loans))
+        (age::section(&context, &peer).await?)
         (ended(name, &held, &dealings.waits_for))
         (asked(&context, &peer, &dealings.asks))
         (records(&dealings, &grants))
         (given(&peer, &grants))
+        (link_line(allod_api::Url::new("/audit").with("customer", &peer.id), "audit-title"))
         (labels::section(&context, &peer, dealings.sharing_number))
     })
 }
@@ -245,7 +256,10 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                         fieldset {
                             legend.label { (say("page-serve-show-for")) }
                             @for one in &purposes {
-                                (Choice::radio("purpose", one, one).required(true).label(purpose(one)))
+                                (Choice::radio("purpose", one, one)
+                                    .required(true)
+                                    .checked(purposes.len() == 1)
+                                    .label(purpose(one)))
                             }
                         }
                         div.field {
@@ -269,6 +283,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let Some(wanted) = sent.some("purpose") else {
         return Ok(context.tell(&here, "page-asking-no-purpose"));
     };
+    let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
     let ReadLentJson { values, live, is_cut } =
         context.call_or_back(ReadLent::new(&peer.id, wanted).reason(sent.one("reason")), &here).await?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
@@ -289,11 +304,16 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         @if things.is_empty() {
             (paragraph("page-serve-values-none"))
         } @else {
-            dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+            @if contact.is_empty() {
+                dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+            } @else {
+                (record::beside(&contact, &things, &fields))
+            }
             @for (at, paths) in &lent_once {
                 p { (msg!("page-serve-values-as-of", things = mention_theirs(paths), day = *at)) }
             }
             @if fields.iter().any(|field| parts(&field.path).0 == "answer") { (paragraph("answers-held")) }
+            @if fields.iter().any(|field| allod_api::claims_age(&field.path)) { (bold_line("checked-their-word")) }
             p { (say_about("page-serve-values-counted", &peer.peer)) }
         }
         @if is_cut { (paragraph("page-serve-values-cut")) }
@@ -363,13 +383,15 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
     }
 }
 
-/// The company's own records about the customer.
+/// The company's records about the customer, besides its contact record.
 fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
+    let is_contact = |first: &FieldJson| dealings.contact.iter().any(|field| field.path == first.path);
+    let others = dealings.records.iter().filter(|fields| fields.first().is_some_and(|first| !is_contact(first)));
     html! {
-        @if dealings.record_count > 0 {
+        @if dealings.record_count > u64::from(!dealings.contact.is_empty()) {
             section.part #records {
                 (subheading("page-serve-records"))
-                (ledger(dealings.records.iter().filter(|fields| !fields.is_empty()), |fields| html! {
+                (ledger(others, |fields| html! {
                     @let (kind, id, _) = parts(&fields[0].path);
                     @let shown = of_fields(&locale(), &things::in_order(fields)).into_iter().take(RECORD_VALUES_SHOWN);
                     @let values = shown.map(|one| things::shortened(&one.value)).join(" · ");

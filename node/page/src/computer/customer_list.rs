@@ -1,34 +1,23 @@
-//! Screens that show a company's customer list, and link a record to a customer or unlink it.
+//! Screens that link one of a company's records to a customer, or unlink it.
 
-use allod_api::{
-    CustomerListJson, LinkByNumber, LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson,
-    ShowCustomerList, ShowPeer, ShowRecordLink,
-};
-use allod_messages::{
-    record_text::{record_title, telling_values},
-    things,
-};
+use allod_api::{LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson, ShowPeer, ShowRecordLink};
+use allod_messages::things;
+use allod_protocol::operations::customer_list::NUMBER;
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    computer::places::for_a_company,
     domain::identity,
     framework::{
-        Field, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_places,
-        customer_path, indexed, parts::*, record_path, search_form,
+        Field, FormData, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, customer_path, parts::*,
+        record_path,
     },
 };
 
-const LIST: &str = "/customer-list";
 const LINK: &str = "/customer-list/link";
 
 pub fn routes() -> Routes {
-    Routes::new()
-        .get(LIST, list)
-        .get_post(LINK, confirm, link)
-        .post("/customer-list/link-all", link_all)
-        .post("/customer-list/unlink", unlink)
+    Routes::new().get_post(LINK, confirm, link).post("/customer-list/unlink", unlink)
 }
 
 /// One sentence about how a record stands, with a link to its customer.
@@ -38,62 +27,16 @@ fn standing(link: &RecordLinkJson) -> Markup {
     say(msg!(format!("customer-list-is-{}", link.state), peer = customer))
 }
 
-/// The button that links a record to the customer whose number it carries. `then` is `list` or `record`.
-fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson, then: &str) -> Markup {
+/// The button that links a record to the customer whose number it carries.
+fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson) -> Markup {
     html! {
         @if let Some(person) = link.person.as_ref().filter(|_| link.state == RecordLinkState::Offered) {
             form method="post" action=(context.to(LINK)) {
-                (hidden_field("record", record)) (hidden_field("customer", person)) (hidden_field("then", then))
+                (hidden_field("record", record)) (hidden_field("customer", person))
                 (second_button(with_unseen("customer-list-link", bdi(title))))
             }
         }
     }
-}
-
-async fn list(context: PageContext, asked: FormData) -> PageResult {
-    for_a_company(&context, "/data")?;
-    let are_linked = asked.one("show") == "linked";
-    let request = ShowCustomerList::new().linked(are_linked).limit(LINES).after(context.skipped().to_string());
-    let CustomerListJson { linked, unlinked, page } = indexed(&context, request).await?;
-    let all = linked + unlinked;
-    let title = if all == 0 { "customer-list-empty".into() } else { msg!("customer-list-title", count = linked, all) };
-    let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
-    context.screen(Tab::Customers, "page-place-customer-list").show(html! {
-        div.top { h1 { (title) } (company_places(LIST)) (lead_line("customer-list-lead")) }
-        (context.shard_places("page-shards-list", LIST))
-        div.actions { a.button.second[all > 0] href="/import" { (say("customer-list-bring")) } }
-        @if unlinked > 0 {
-            (context.part_form("/customer-list/link-all", html! {
-                (paragraph("customer-list-later"))
-                (submit("customer-list-link-all"))
-            }))
-        }
-        @if all > 0 {
-            (search_form("/data", ["customer-list-search", "customer-list-search-for"], ""))
-            section.part {
-                nav.local aria-label=(say_text("customer-list-rows")) {
-                    @for (side, path, word, count) in sides {
-                        a href=(path) aria-current=[(side == are_linked).then_some("true")] {
-                            (msg!(format!("customer-list-show-{word}"), count))
-                        }
-                    }
-                }
-                (ledger(&page.items, |row| html! {
-                    @let title = record_title(&locale(), &row.record, &row.fields);
-                    h2.name { (name_link(record_path(&row.record), &title)) }
-                    p.yours { (bdi(&telling_values(&locale(), &row.fields))) }
-                    @if row.link.state != RecordLinkState::Unlinked { p { (standing(&row.link)) } }
-                    (offer(&context, &row.record, &title, &row.link, "list"))
-                }))
-                (context.pager((if are_linked { linked } else { unlinked }) as usize))
-            }
-        }
-    })
-}
-
-async fn link_all(context: PageContext) -> PageResult {
-    let count = context.call(LinkByNumber::new()).await?.linked;
-    Ok(context.tell(LIST, msg!("customer-list-linked-now", count)))
 }
 
 /// The part of a company's record that says whom it is linked to, and changes that.
@@ -102,7 +45,7 @@ pub async fn section(context: &PageContext, record: &str, title: &str) -> Result
     Ok(html! {
         section.part #link {
             p { (standing(&link)) }
-            (offer(context, record, title, &link, "record"))
+            (offer(context, record, title, &link))
             @if matches!(link.state.known(), Some(RecordLinkState::Linked | RecordLinkState::Everybody)) {
                 (context.drawer(
                     "customer-list-unlink",
@@ -114,6 +57,12 @@ pub async fn section(context: &PageContext, record: &str, title: &str) -> Result
                     },
                 ))
             } @else {
+                @if link.state == RecordLinkState::Unlinked && things::parts(record).0 == "contact" {
+                    (context.drawer("customer-record-number", "/set", "page-save", html! {
+                        (hidden_field("path", format!("{record}/{NUMBER}")))
+                        (Field::text("value", hinted("customer-list-number", "customer-record-number-how"), ""))
+                    }))
+                }
                 details {
                     summary.button.second { (say("customer-list-choose")) }
                     form.opened action=(LINK) {
@@ -162,7 +111,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
 }
 
 async fn link(context: PageContext, sent: FormData) -> PageResult {
-    let then = if sent.one("then") == "list" { LIST.to_owned() } else { record_path(sent.one("record")) };
+    let then = record_path(sent.one("record"));
     context.call_or_back(LinkRecord::new(sent.one("record"), sent.one("customer")), &then).await?;
     Ok(context.done(&then, "customer-list-linked-one"))
 }

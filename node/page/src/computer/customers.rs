@@ -3,12 +3,13 @@
 pub(crate) mod news;
 
 use allod_api::{
-    CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadRequest, ForgetDownload, ListCustomers,
-    ListDownloads, ListedCustomerJson, ListedLoanJson, ShowCustomerNews,
+    CustomerFileJson, CustomerNameJson, CustomerTableJson, DownloadCustomers, DownloadRequest, ForgetDownload,
+    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord, ShowCustomerNews, Url,
 };
 use allod_messages::{
-    customers::{deed, labels, name, purpose_name},
+    customers::{deed, labels, name, purpose_name, recorded_name},
     letter_format::attachment,
+    record_text::text_in,
     things,
 };
 use allod_protocol::step::command::PeerState;
@@ -21,7 +22,7 @@ use crate::{
     computer::places::for_a_company,
     framework::{
         FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, marked,
-        parts::*, time,
+        on_shard, parts::*, time,
     },
 };
 
@@ -59,7 +60,10 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         div.top data-still[purpose.is_some()] { h1 { (title) } (company_places("/customers")) }
         @if is_empty {
             (lead_line("customers-none-how"))
-            (action_to("/code", "customers-way-code"))
+            div.actions {
+                (button_to("/code", "customers-way-code"))
+                (second_button_to("/import", "customers-way-list"))
+            }
         } @else {
             (search_form(&table.purposes, search, purpose))
         }
@@ -71,7 +75,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
                 caption { (say(if purpose.is_some() { "customers-counted" } else { "customers-uncounted" })) }
                 thead {
                     tr {
-                        @for id in ["name", "lends", "since", "last"] {
+                        @for id in ["name", "connected", "record", "lends", "last"] {
                             th scope="col" { (say(format!("customers-column-{id}"))) }
                         }
                     }
@@ -80,7 +84,8 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         (context.pager(count))
-        @if count > 0 { (download_form(&context, count, search, purpose)) }
+        @if count > table.unconnected { (download_form(&context, &table, search, purpose)) }
+        @if !is_empty { (link_line("/import", "customers-way-list")) }
     })
 }
 
@@ -105,23 +110,28 @@ fn row(one: &ListedCustomerJson) -> Markup {
     html! {
         tr {
             th scope="row" {
-                b { (link(&one.who)) }
-                @if one.who.self_named { span.hint { (say("customers-self-named")) } }
+                (named(one))
                 @if let Some(number) = &one.who.customer {
                     span.hint { (msg!("customers-number", number)) }
                 }
             }
             td {
-                @match one.state.known() {
-                    Some(PeerState::Closed) => (aside("customers-closed")),
-                    Some(PeerState::Frozen) => (late_line("customers-frozen")),
-                    _ if one.lent.is_empty() => (aside("customers-nothing")),
-                    _ => {},
+                @match one.since {
+                    None => (soft("customers-unconnected")),
+                    Some(_) if !one.connected => (soft("customers-closed")),
+                    Some(since) => (msg!("customers-connected", since = locale().since(since.0))),
+                }
+            }
+            td { @if let Some(contact) = &one.contact { (own_values(&contact.fields)) } }
+            td {
+                @if one.state.is(PeerState::Frozen) {
+                    (late_line("customers-frozen"))
+                } @else if one.connected && one.lent.is_empty() {
+                    (aside("customers-nothing"))
                 }
                 @for loan in one.lent.iter().take(LOANS_SHOWN) { (lent(loan)) }
                 @if one.lent.len() > LOANS_SHOWN { p { "…" } }
             }
-            td.soft { (locale().since(one.since.0)) }
             td {
                 @if let Some(last) = &one.last {
                     p.sentence { (deed(&locale(), last)) }
@@ -132,6 +142,30 @@ fn row(one: &ListedCustomerJson) -> Markup {
     }
 }
 
+/// A customer's name as a link to their screen. The company's own record comes before what they call themselves.
+fn named(one: &ListedCustomerJson) -> Markup {
+    let (who, recorded) = (&one.who, recorded_name(one));
+    html! {
+        @if let Some(contact) = one.contact.as_ref().filter(|_| one.state.is_none()) {
+            @let path = Url::new("/customer-list/row").part(things::parts(&contact.record).1);
+            b { (name_link(on_shard(one.shard, path.as_str()), &things::shortened(&who.name))) }
+        } @else if let Some(recorded) = recorded {
+            b { (name_link(customer_path(&who.person), &recorded)) }
+            @if recorded != who.name { span.hint { (msg!("customers-in-allod", name = name(&locale(), who))) } }
+        } @else {
+            b { (link(who)) }
+            @if who.self_named { span.hint { (say("customers-self-named")) } }
+        }
+    }
+}
+
+/// How to reach a customer, by the company's own record.
+fn own_values(fields: &serde_json::Value) -> Markup {
+    let line = |names: &[&str]| names.iter().map(|name| text_in(fields, name)).filter(|one| !one.is_empty()).join(" ");
+    let lines = [line(&["street"]), line(&["postcode", "city"]), line(&["email"]), line(&["phone"])];
+    html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&things::shortened(line))) } } }
+}
+
 fn lent(loan: &ListedLoanJson) -> Markup {
     let written = loan
         .values
@@ -139,7 +173,7 @@ fn lent(loan: &ListedLoanJson) -> Markup {
         .map(|one| (&one.selector, things::written(&locale(), &one.selector, one.r#type.as_str(), &one.value)));
     let values = written.into_group_map();
     let field = |selector: &String| {
-        let rest = if selector.contains("/*/") { "…" } else { "" };
+        let rest = if things::is_column(selector) { "…" } else { "" };
         values.get(selector).map(|texts| things::text_field(texts.join(", ") + rest))
     };
     let fields: Vec<_> = loan.selectors.iter().map(field).collect();
@@ -168,11 +202,18 @@ fn lent(loan: &ListedLoanJson) -> Markup {
     }
 }
 
-fn download_form(context: &PageContext, count: usize, search: Option<&str>, purpose: Option<&str>) -> Markup {
+fn download_form(
+    context: &PageContext,
+    table: &CustomerTableJson,
+    search: Option<&str>,
+    purpose: Option<&str>,
+) -> Markup {
+    let count = table.found - table.unconnected;
     html! {
         form.note #download method="post" action=(context.to("/downloads")) {
             (subheading("downloads-form"))
             (paragraph(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" }))
+            @if table.unconnected > 0 { (paragraph("downloads-form-connected")) }
             (aside("downloads-zeros"))
             input type="hidden" name="q" value=[search];
             input type="hidden" name="purpose" value=[purpose];

@@ -298,7 +298,7 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         @if keyring_failed { " " (failed("page-keyring-failed")) }
     });
     go(match brought {
-        _ if context.is_company() => "/",
+        _ if context.is_company() => super::reach::IN_SETUP,
         Some(false) => "/import/done",
         _ => "/first/details",
     })

@@ -246,7 +246,7 @@ async fn import_file(
 
 async fn send(context: &PageContext, request: ImportFile, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let answer = context.page.client().upload(request.clone(), body).await;
+    let answer = context.client.upload(request.clone(), body).await;
     let contradicts = matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request));
     let (understood, read) = match answer {

@@ -1,6 +1,6 @@
 //! The screen of the review after a restore, and its news.
 
-use allod_api::{ApproveReview, RemoveCode, RemoveKey, Request, ShowReview};
+use allod_api::{ApproveReview, RemoveCode, RemoveKey, RemoveLogin, Request, ShowReview};
 use allod_client::ClientError;
 use allod_messages::Message;
 use allod_protocol::{operations::review::SYSTEMS, sharing::api_keys::KeyId};
@@ -51,6 +51,16 @@ async fn show(context: PageContext) -> PageResult {
                     @let line = msg!("review-page-key-how", scopes = key.scopes.join(", "));
                     (row(msg!("review-page-key", name = &key.name), line, &key.key))
                 }
+                @for login in &waiting.logins {
+                    li { div.part {
+                        h2.name { (msg!("review-page-login", name = &login.name)) }
+                        (paragraph("review-page-login-how"))
+                        (context.actions_form(HERE, html! {
+                            (value_button("id", &login.login, "review-page-turn-on"))
+                            button.plain name="login" value=(login.name) { (say("review-page-remove")) }
+                        }))
+                    } }
+                }
                 @for code in &waiting.codes {
                     @let title = msg!("review-page-code", made = locale().moment(code.made.0));
                     (row(title, "review-page-code-how".into(), &code.code))
@@ -70,6 +80,7 @@ async fn approve(context: PageContext, sent: FormData) -> PageResult {
     let (request, done) = match sent.some("remove") {
         Some(key) if key.starts_with(KeyId::PREFIX) => (RemoveKey::new(key).to_call().untyped(), "review-page-removed"),
         Some(code) => (RemoveCode::new(code).to_call().untyped(), "review-page-removed"),
+        None if sent.has("login") => (RemoveLogin::new(sent.one("login")).to_call().untyped(), "review-page-removed"),
         None => (ApproveReview::new(sent.one("id")).to_call().untyped(), "review-page-approved"),
     };
     context.call_or_back(request, HERE).await?;

@@ -19,7 +19,9 @@ pub fn sections(context: &PageContext) -> Markup {
             section.part {
                 (subheading("page-settings-firm"))
                 ul.ledger {
-                    @for name in ["terms", "domain", "leak"] {
+                    li { h3 { (link_to("/staff", "staff-title")) } (paragraph("staff-setting-how")) }
+                    li { h3 { (link_to("/audit", "audit-title")) } (paragraph("audit-lead")) }
+                    @for name in ["terms", "recipients", "domain", "leak"] {
                         li {
                             h3 { a href={ "/shop/" (name) } { (say(format!("page-settings-firm-{name}"))) } }
                             p { (say(format!("page-settings-firm-{name}-how"))) }
@@ -37,7 +39,7 @@ pub fn export_link() -> Markup {
 }
 
 pub async fn with_originals(context: &PageContext) -> PageResult {
-    let archive = Archive::begin(context.page.client(), None).await.map_err(|error| context.trouble(&error))?;
+    let archive = Archive::begin(&context.client, None).await.map_err(|error| context.trouble(&error))?;
     let pieces = stream::try_unfold(archive, |mut archive| async move {
         match archive.next().await {
             Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),

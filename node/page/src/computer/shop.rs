@@ -1,6 +1,6 @@
 //! A company's Today, which shows what waits for it and what its customers did.
 
-use allod_api::{NodeReach, ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
+use allod_api::{ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
 use allod_client::Typed;
 use maud::html;
 
@@ -8,7 +8,7 @@ use crate::{
     asks::ask_items,
     computer::{collect, customers::news, daily_backups, limits, review, selling},
     framework::{PageContext, PageError, PageResult, Reader, Tab, agenda::Agenda, bdi, parts::*, shards::leading_to},
-    markets, peers,
+    peers,
     screens::today::way,
 };
 
@@ -38,6 +38,7 @@ pub async fn today(context: &PageContext) -> PageResult {
     }
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
     items.extend([of_folders, of_review, of_limits, of_backups, ask_items(&asks)].into_iter().flatten().chain(wishes));
+    items.extend(crate::threads::news(&reader).await.map_err(|error| context.trouble(&error))?);
     let agenda = Agenda::of(&reader, items).await;
     let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
@@ -53,17 +54,12 @@ pub async fn today(context: &PageContext) -> PageResult {
                 h1 { (context.counted(count, msg!("customers-today", count))) }
             }
         }
-        @if status.reach == NodeReach::None {
-            p.note {
-                @if !status.reachable { (say("customers-unreachable")) " " }
-                (markets::suggestion("page-markets-needed"))
-            }
-        }
+        (super::reach::on_today(context, &status))
         (no_backup)
         @if is_new {
             ul.ledger {
                 (way("/code", "customers-way-code", "customers-way-code-how"))
-                (way("/customer-list", "customers-way-list", "customers-way-list-how"))
+                (way("/import", "customers-way-list", "customers-way-list-how"))
             }
         } @else {
             div.sides {

@@ -2,11 +2,16 @@
 //!
 //! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
 
+use allod_formats::import::field_name;
 use allod_messages::{
     answers,
-    things::{ME, of_selectors},
+    things::{ME, field_label, of_selectors},
 };
-use allod_protocol::model::{limits::TEXT_MAX_BYTES, market::ComputedAnswer};
+use allod_protocol::model::{
+    limits::TEXT_MAX_BYTES,
+    market::ComputedAnswer,
+    path::{ID_FIELD, ONLY_FOR},
+};
 use maud::{Markup, html};
 
 use super::{
@@ -30,6 +35,21 @@ pub fn offered() -> Vec<(String, Vec<String>)> {
     let selectors = |fields: &[&str]| fields.iter().map(|field| format!("{ME}/{field}")).collect();
     let things = THINGS.into_iter().map(|(name, fields)| (name.to_owned(), selectors(fields)));
     things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
+}
+
+/// The inputs in which a company names details of its own, each with the input that says whether it is required.
+const OWN: [(&str, &str); 2] = [("own1", "own1_is"), ("own2", "own2_is")];
+/// Details of a company's own that are suggested. Each customer reads these in their own language.
+const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
+
+/// The selector of a detail that a company names in these words.
+fn own_selector(words: &str) -> Result<String, &'static str> {
+    let name = field_name(words);
+    let suggested = SUGGESTED.into_iter().find(|one| field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
+    if name == ID_FIELD || !words.contains(|letter: char| letter.is_ascii_alphabetic()) {
+        return Err("page-asking-own-unnamed");
+    }
+    Ok(format!("{ONLY_FOR}/*/{}", suggested.unwrap_or(&name)))
 }
 
 /// The purposes that are offered, the usual ones first.
@@ -76,7 +96,13 @@ impl Wish {
         let chosen = |answer: &str| -> Vec<String> {
             offered().into_iter().filter(|(name, _)| sent.one(name) == answer).flat_map(|thing| thing.1).collect()
         };
-        let (selectors, optional) = (chosen("needed"), chosen("optional"));
+        let (mut selectors, mut optional) = (chosen("needed"), chosen("optional"));
+        for (name, need) in OWN.into_iter().filter(|(name, _)| sent.has(name)) {
+            let own = own_selector(sent.one(name))?;
+            if !selectors.contains(&own) && !optional.contains(&own) {
+                if sent.one(need) == "needed" { &mut selectors } else { &mut optional }.push(own);
+            }
+        }
         if selectors.is_empty() && optional.is_empty() {
             return Err("page-asking-no-thing");
         }
@@ -110,6 +136,7 @@ pub fn fields(sent: &FormData) -> Markup {
                     div.wanted { @for (name, selectors) in answers { (thing(sent, name, selectors)) } }
                 }
             }
+            (own_things(sent))
         }
         div.part {
             (Select::new("purpose", hinted("page-asking-purpose", "page-asking-purpose-how"))
@@ -134,6 +161,28 @@ pub fn fields(sent: &FormData) -> Markup {
     }
 }
 
+fn own_things(sent: &FormData) -> Markup {
+    html! {
+        details #own open[OWN.iter().any(|(name, _)| sent.has(name))] {
+            (summary_line("page-asking-own"))
+            div.opened {
+                (aside("page-asking-own-how"))
+                @for (place, (name, need)) in OWN.into_iter().enumerate() {
+                    div.field {
+                        label for=(name) { (msg!("page-asking-own-name", number = place + 1)) }
+                        input id=(name) type="text" name=(name) list="suggested" autocomplete="off" maxlength="40"
+                            value=(sent.one(name));
+                    }
+                    (Choice::checkbox(need, need, "needed").checked(sent.has(need)).label(say("page-asking-is-needed")))
+                }
+                datalist #suggested {
+                    @for one in SUGGESTED { option value=(field_label(&locale(), ONLY_FOR, one)) {} }
+                }
+            }
+        }
+    }
+}
+
 fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
     html! {
         fieldset {
@@ -154,5 +203,6 @@ fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
 pub fn hidden(sent: &FormData) -> Markup {
     let offered = offered();
     let names = offered.iter().map(|(name, _)| name.as_str()).chain(["purpose", "reason", "days"]);
+    let names = names.chain(OWN.into_iter().flat_map(|(name, need)| [name, need]));
     html! { @for name in names { (hidden_field(name, sent.one(name))) } }
 }

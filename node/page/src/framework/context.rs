@@ -1,9 +1,10 @@
 //! The context that every screen receives.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use allod_api::Url;
 use allod_client::Client;
+use allod_protocol::sharing::staff::Role;
 use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, Method, Uri, request::Parts},
@@ -14,8 +15,10 @@ use maud::Markup;
 use super::{
     Page,
     document::come_in_first,
+    employee::Employee,
     form_data::FormData,
     host::{PhoneHost, Visit},
+    locked,
     parts::*,
     shards::{OnShard, on_shard},
 };
@@ -23,7 +26,7 @@ use super::{
 /// The page asks for the passphrase after this long without a click.
 pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
 /// The header that the script sets when it refreshes without a click.
-const BY_ITSELF: &str = "x-by-itself";
+pub const BY_ITSELF: &str = "x-by-itself";
 
 /// Request context of a signed-in user, which every screen receives.
 pub struct PageContext {
@@ -39,23 +42,38 @@ pub struct PageContext {
     pub shard: Option<u8>,
     /// This screen's own client. It keeps to that shard, and knows which shards were missing.
     pub client: Client,
+    /// Who has signed in. There is nobody on the page of the computer itself.
+    pub employee: Option<Arc<Employee>>,
 }
 
 impl PageContext {
     fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
         let headers = &parts.headers;
-        let Visit { token, said, is_asleep } = page.host().visit(headers, headers.contains_key(BY_ITSELF))?;
+        let (employee, is_refresh) =
+            (parts.extensions.get::<Arc<Employee>>().cloned(), headers.contains_key(BY_ITSELF));
+        let Visit { token, said, is_asleep } = match &employee {
+            Some(one) => {
+                Visit { token: one.token.clone(), said: locked(&one.said).take_if(|_| !is_refresh), is_asleep: false }
+            }
+            None => page.host().visit(headers, is_refresh)?,
+        };
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
         let query = FormData::of_query(&parts.uri);
         let (shard, client) = (parts.extensions.get().map(|OnShard(shard)| *shard), page.client().afresh());
+        let client = client.acting_for(employee.as_ref().map(|one| one.login.clone()));
         shard.into_iter().for_each(|shard| client.keep_to(shard));
         let (page, headers) = (page.clone(), headers.clone());
-        Some((Self { page, query, token, said, headers, here, shard, client }, is_asleep))
+        Some((Self { page, query, token, said, headers, here, shard, client, employee }, is_asleep))
     }
 
     /// Whether this is a company's page.
     pub fn is_company(&self) -> bool {
         locale().for_company
+    }
+
+    /// Whether settings may be changed. A form that also does something else asks this before it changes one.
+    pub fn is_owner(&self) -> bool {
+        self.employee.as_ref().is_none_or(|employee| employee.role == Role::Owner)
     }
 
     pub fn is_phone(&self) -> bool {
@@ -89,7 +107,10 @@ impl PageContext {
 
     /// Stores a status message for the next screen.
     pub fn say_next(&self, said: impl Phrase) {
-        self.page.host().say_next(&self.headers, said.markup());
+        match &self.employee {
+            Some(employee) => *locked(&employee.said) = Some(said.markup()),
+            None => self.page.host().say_next(&self.headers, said.markup()),
+        }
     }
 
     /// Unlocks the session after the passphrase was accepted.

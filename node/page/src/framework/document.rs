@@ -23,6 +23,8 @@ pub fn document(status: StatusCode, title: impl Title, body_class: &str, body: &
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+                // Safari would turn the numbers and addresses in a stranger's text into links.
+                meta name="format-detection" content="telephone=no, email=no, address=no";
                 title { @if title != "Allod" { (plain(&title)) " · " } "Allod" }
                 link rel="stylesheet" href="/style.css";
                 link rel="icon" href="/icon.svg" type="image/svg+xml";

@@ -16,6 +16,7 @@ use maud::{Markup, PreEscaped, html};
 use super::{
     context::{IDLE_MAX, PageContext},
     document::{LOGO, document},
+    employee::SIGN_OUT,
     late,
     parts::*,
     places::company_path,
@@ -124,7 +125,11 @@ impl Screen<'_> {
                 @if let Some(&(tab, path, id)) = tabs.get(TABS_AT_THE_THUMB) {
                     span.spare { (nav_link(path, tab == current, say(id))) }
                 }
-                @if context.can_lock() { (context.post_button("lock", "plain", "/lock", "page-lock")) }
+                @if let Some(employee) = &context.employee {
+                    (context.post_button("lock", "plain", SIGN_OUT, msg!("page-sign-out", name = &employee.name)))
+                } @else if context.can_lock() {
+                    (context.post_button("lock", "plain", "/lock", "page-lock"))
+                }
             }
             main #page tabindex="-1" data-stopped=(say_text("page-stopped")) {
                 @if let Some(said) = &context.said { div.said #said role="status" { (said) } }

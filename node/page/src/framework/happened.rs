@@ -146,7 +146,9 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     let facts = &entry.summary_of.facts;
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
     let by_rule = fact("by") == "rule";
-    let id = match (entry.summary_of.id.as_str(), ours) {
+    let (line, names) = (entry.summary_of.id.as_str(), fact("recipients"));
+    let id = match (line.strip_suffix("-naming").unwrap_or(line), ours) {
+        ("log-passed", false) => "page-happened-passed",
         ("log-used" | "log-used-and-kept", false) => "page-happened-used",
         ("log-kept", false) => "page-happened-kept",
         ("log-read", false) => "page-happened-read",
@@ -207,7 +209,9 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         .max(1);
     let (peer, kept) = (&entry.peer, listed("kept"));
     let said = html! {
-        (msg!(id, peer = mentioned(peer), things, purpose, count, text = fact("text")))
+        (msg!(id, peer = mentioned(peer), things, purpose, count, names, text = fact("text")))
+        @if line == "log-granted-naming" && ours { " " (msg!("page-happened-may-pass", peer, names)) }
+        @if line == "log-purged-naming" { " " (msg!("page-happened-not-reached", names)) }
         @if is_use && !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
     };
     let used = (is_use && id != "page-happened-kept").then(|| Use {

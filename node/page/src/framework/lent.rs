@@ -3,19 +3,24 @@
 use std::sync::Arc;
 
 use allod_api::GrantJson;
-use allod_messages::{locale::time, things::parts};
+use allod_messages::{
+    locale::time,
+    things::{is_only_for, parts},
+};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{GrantState, Mode},
 };
 use itertools::Itertools;
 
-use super::{context::PageContext, frame::PageError};
+use super::{context::PageContext, frame::PageError, overview::Overview};
 
 /// What is lent to whom now.
 pub struct Lent {
     /// In the order of their companies' names.
     pub grants: Vec<Arc<GrantJson>>,
+    /// A company's page has none.
+    overview: Option<Arc<Overview>>,
 }
 
 /// What one company has.
@@ -31,18 +36,19 @@ impl Lent {
     /// therefore never conclude from it that something is not lent.
     pub async fn all(context: &PageContext) -> Result<Self, PageError> {
         if context.is_company() {
-            return Ok(Self { grants: Vec::new() });
+            return Ok(Self { grants: Vec::new(), overview: None });
         }
         let overview = context.overview().await?;
         let grants = overview.companies.values().flat_map(|company| &company.grants);
-        Ok(Self { grants: grants.filter(|grant| is_running(grant)).cloned().collect() })
+        let grants = grants.filter(|grant| is_running(grant)).cloned().collect();
+        Ok(Self { grants, overview: Some(overview) })
     }
 
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, PageError> {
         if context.is_company() {
             let grants = context.given(Some(peer)).await?.into_iter();
-            return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect() });
+            return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect(), overview: None });
         }
         let mut lent = Self::all(context).await?;
         lent.grants.retain(|grant| grant.peer == peer);
@@ -55,7 +61,20 @@ impl Lent {
         let follows = |grant: &&Arc<GrantJson>| {
             grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
         };
-        Self { grants: self.grants.iter().filter(follows).cloned().collect() }
+        Self { grants: self.grants.iter().filter(follows).cloned().collect(), overview: self.overview.clone() }
+    }
+
+    /// The company for which the record at this path was filled in, if it is one for a single company.
+    #[must_use]
+    pub fn filled_in_for(&self, path: &str) -> Option<&str> {
+        let mut companies = self.overview.as_ref().filter(|_| is_only_for(path))?.companies.iter();
+        companies.find(|(_, company)| company.id == parts(path).1).map(|(name, _)| name.as_str())
+    }
+
+    /// Whether a `*` of this company can cover the record at this path.
+    #[must_use]
+    pub fn may_reach(&self, peer: &str, path: &str) -> bool {
+        !is_only_for(path) || self.filled_in_for(path) == Some(peer)
     }
 
     /// Returns the companies that hold a selector matching `is_wanted`.
@@ -80,7 +99,7 @@ impl Lent {
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
         let covering = self.grants.iter().filter(|grant| grant.selectors.iter().any(|one| covers(one, path)));
-        let by_peer = covering.chunk_by(|grant| grant.peer.as_str());
+        let by_peer = covering.filter(|grant| self.may_reach(&grant.peer, path)).chunk_by(|grant| grant.peer.as_str());
         by_peer.into_iter().map(|(peer, grants)| (peer, last_end(grants))).collect()
     }
 }

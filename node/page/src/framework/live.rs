@@ -1,8 +1,9 @@
 //! Event stream that tells an open page to refresh. It carries no values.
 
-use std::{convert::Infallible, time::Duration};
+use std::{convert::Infallible, sync::Arc, time::Duration};
 
 use axum::{
+    Extension,
     extract::State,
     http::HeaderMap,
     response::{
@@ -13,7 +14,7 @@ use axum::{
 };
 use futures::{Stream, StreamExt, future::ready, stream};
 
-use super::{Page, Routes, document::come_in_first};
+use super::{Page, Routes, document::come_in_first, employee::Employee};
 
 /// How often an open page looks at the other shards, whose events do not come here.
 const SHARDS_EVERY: Duration = Duration::from_secs(4);
@@ -22,8 +23,10 @@ pub fn routes() -> Routes {
     Routes::new().route("/live", get(live))
 }
 
-async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
-    if !page.host().is_known(&headers) {
+async fn live(State(page): State<Page>, employee: Option<Extension<Arc<Employee>>>, headers: HeaderMap) -> Response {
+    // The port for employees checks the login itself, before each event.
+    let is_employee = employee.is_some();
+    if !is_employee && !page.host().is_known(&headers) {
         return come_in_first();
     }
     let Ok(events) = page.0.client.watch(None).await else {
@@ -37,7 +40,7 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
     });
     let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
     let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
-    Sse::new(told.take_while(move |_| ready(page.host().is_known(&headers)))).into_response()
+    Sse::new(told.take_while(move |_| ready(is_employee || page.host().is_known(&headers)))).into_response()
 }
 
 /// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends at once.

@@ -18,7 +18,7 @@ pub const LATEST: usize = 500;
 /// One relationship.
 #[derive(Clone)]
 pub struct Company {
-    id: String,
+    pub id: String,
     pub is_closed: bool,
     /// It is another device of the same person, and no company.
     pub is_device: bool,

@@ -8,6 +8,7 @@ use super::parts::*;
 
 const COMPANY_PLACES: &[(&str, &str)] = &[
     ("/companies", "page-companies-all"),
+    ("/messages", "threads-place"),
     ("/requests", "page-requests"),
     ("/terms", "terms-page"),
     ("/rules", "page-rules"),
@@ -16,10 +17,10 @@ const COMPANY_PLACES: &[(&str, &str)] = &[
 
 const CUSTOMER_PLACES: &[(&str, &str)] = &[
     ("/customers", "page-companies-all"),
+    ("/messages", "threads-place"),
     ("/code", "page-place-code"),
     ("/connect", "page-companies-connect"),
     ("/ask-all", "page-place-ask-all"),
-    ("/customer-list", "page-place-customer-list"),
     ("/downloads", "page-place-downloads"),
 ];
 

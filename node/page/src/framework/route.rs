@@ -49,7 +49,10 @@ screen!(|named, sent| named: String, sent: FormData);
 /// The addresses of a feature's screens.
 #[derive(Default)]
 #[must_use]
-pub struct Routes(pub(super) Router<Page>);
+pub struct Routes {
+    pub(crate) router: Router<Page>,
+    paths: Vec<String>,
+}
 
 impl Routes {
     pub fn new() -> Self {
@@ -70,18 +73,28 @@ impl Routes {
     }
 
     /// Adds handlers that need axum's own extractors or layers.
-    pub fn route(self, path: &str, handlers: MethodRouter<Page>) -> Self {
-        Self(self.0.route(path, handlers))
+    pub fn route(mut self, path: &str, handlers: MethodRouter<Page>) -> Self {
+        self.paths.push(path.to_owned());
+        Self { router: self.router.route(path, handlers), ..self }
     }
 
     /// Adds the routes of other modules.
     pub fn merge<const N: usize>(self, others: [fn() -> Self; N]) -> Self {
-        Self(others.iter().fold(self.0, |all, routes| all.merge(routes().0)))
+        others.iter().map(|routes| routes()).fold(self, |all, other| Self {
+            router: all.router.merge(other.router),
+            paths: [all.paths, other.paths].concat(),
+        })
     }
 
     /// Sets the largest body that the routes added so far accept.
     pub fn body_limit(self, bytes: usize) -> Self {
-        Self(self.0.layer(DefaultBodyLimit::max(bytes)))
+        Self { router: self.router.layer(DefaultBodyLimit::max(bytes)), ..self }
+    }
+
+    /// The paths as they were declared. One may be listed more than once.
+    #[must_use]
+    pub fn paths(&self) -> &[String] {
+        &self.paths
     }
 }
 

@@ -21,7 +21,7 @@ fn segments(address: &str) -> Vec<&str> {
 /// The id by which the shard of a screen is found, if its address holds one.
 pub(super) fn id_in(address: &str) -> Option<&str> {
     match segments(address)[..] {
-        ["customers" | "requests" | "asks" | "terms" | "receipts" | "give-back", id, ..] => {
+        ["customers" | "requests" | "asks" | "terms" | "receipts" | "give-back" | "messages", id, ..] => {
             Some(id).filter(|id| id.get(1..2) == Some("-"))
         }
         _ => None,

@@ -325,6 +325,7 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
                 label for="text" { (say("page-request-text")) }
                 input #text type="text" name="text" maxlength="500";
             }
+            @if allod_api::is_check(record) { (remark("checked-needs-new")) }
             (note("page-ask-cannot-undo", msg!("page-correct-keeps", peer = who)))
             (submit_or("page-request-send", "/requests", "page-not-now"))
         }))

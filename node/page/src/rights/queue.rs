@@ -21,7 +21,7 @@ use super::{
 };
 use crate::framework::{
     Choice, Field, FormData, Item, NEAR, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, chosen,
-    customer_path, go, indexed, on_shard, parts::*,
+    customer_path, go, indexed, mention_theirs, on_shard, parts::*,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -173,11 +173,18 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
                 (bold_line("rights-mind-invoices"))
             }
         }
+        @if request.corrects_check() { (remark("checked-needs-new")) }
+        @for one in &preview.recipients {
+            @let (name, site, things) = (&one.name, &one.site, mention_theirs(&one.passed));
+            (bold_line(msg!("recipients-to-tell", name, site, things, day = one.passed_at)))
+        }
         (systems(&preview.systems, &preview.waiting_for))
         @if preview.is_partial() { (bold_line("rights-system-makes-partial")) }
         @if is_open {
             (context.one_shard_note("page-shards-request"))
-            (form(context, request, &preview, typed.unwrap_or(&FormData::default())))
+            // The form separates names by commas.
+            @let told = Vec::from_iter(preview.recipients.iter().map(|one| one.name.replace(',', ""))).join(", ");
+            (form(context, request, &preview, typed.unwrap_or(&FormData::of(&[("told", &told)]))))
         }
     })
 }

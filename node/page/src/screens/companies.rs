@@ -164,6 +164,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     };
     let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
     let told = told_us(&context, &name, &held).await?;
+    let recipients = crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]);
     let holding = lent.by_company().pop();
     let values = values(&context, &lent).await?;
     let values = apart_by_age(&lent, &values);
@@ -207,9 +208,12 @@ async fn one(context: PageContext, name: String) -> PageResult {
             }
         }
         (crate::grants::downloads(&name, &used))
+        (recipients)
+        (crate::checks::kept_by(&context, &peer).await?)
         @if may_ask && peer.state == PeerState::Paired {
             (second_action_to(super::lending::path(&peer.id), "page-lend-link"))
         }
+        (crate::threads::button(&peer))
         (added.below_loans)
         (crate::pairing::six_words(&peer))
         (uses(&name, &used))
@@ -434,6 +438,7 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
             (term_item(say_about("page-end-lent-you", &name)))
             (term_item("page-may-remember"))
         }
+        (crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]))
         (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
     })
 }

@@ -127,6 +127,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         return Ok(go("/data"));
     }
     context.hand_over(Handover::Kind(&kind, &records)).await?;
+    let lent = Lent::all(&context).await?;
     context.screen(Tab::Data, kind_label(&locale(), &kind)).show(html! {
         (back("/data", "page-place-data"))
         div.top { h1 { (kind_label(&locale(), &kind)) } (context.one_shard_note("page-shards-records")) }
@@ -134,9 +135,10 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
                 @let (name, more) = row_of(record);
+                @let name = lent.filled_in_for(&record.record).unwrap_or(&name);
                 li {
                     div.row {
-                        h2.name { (name_link(record_path(&record.record), &name)) }
+                        h2.name { (name_link(record_path(&record.record), name)) }
                         p.end.soft { (more) }
                     }
                 }
@@ -198,7 +200,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
     let following = lent.following();
     let others = if path == ME { context.page.features().other_holders(&context).await? } else { Vec::new() };
     let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
-    let title = title_of(&path, &fields);
+    let title = lent.filled_in_for(&path).map_or_else(|| title_of(&path, &fields), str::to_owned);
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), say_text("page-place-data"))
     } else {

@@ -134,7 +134,8 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     };
     let record = format!("{kind}/{id}/");
     let holders = lent.having(|selector| covers(selector, path) || (name.is_empty() && selector.starts_with(&record)));
-    let holders = Vec::from_iter(holders.iter().map(|holding| holding.peer.as_str()));
+    let holders = holders.iter().map(|holding| holding.peer.as_str());
+    let holders = Vec::from_iter(holders.filter(|peer| lent.may_reach(peer, path)));
     context.question(Tab::Data, &what).show(html! {
         (back(record_path(path), "page-place-data"))
         (headline(msg!("page-remove-title", thing = &what)))

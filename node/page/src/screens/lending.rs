@@ -115,7 +115,7 @@ async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &
                     }
                 }
                 (until(name, sent))
-                (terms::going_with(&under, name))
+                (terms::going_with(&under, name, &[]))
                 @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == TermsState::Countered) {
                     (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
                 }

@@ -5,7 +5,7 @@ use futures::FutureExt;
 use crate::{
     breaches, devices, domain,
     framework::{Reader, news::Source},
-    gifts, market_backup, pairing, peers, rights, rules,
+    gifts, market_backup, pairing, peers, rights, rules, threads,
 };
 
 pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
@@ -16,6 +16,7 @@ pub fn of_lending(reader: &Reader) -> Vec<Source<'_>> {
         peers::untold::news(reader).boxed(),
         domain::news(reader).boxed(),
         pairing::retries::news(reader).boxed(),
+        threads::news(reader).boxed(),
         gifts::news(reader).boxed(),
         devices::news(reader).boxed(),
         market_backup::news(reader).boxed(),

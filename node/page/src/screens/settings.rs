@@ -57,11 +57,11 @@ async fn settings(context: PageContext) -> PageResult {
         // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
         .and_then(|problem| locale().terminal(&problem.id));
-    let reach = match (is_out_of_reach, status.reachable) {
+    let reach = match status.outside.and_then(|outside| outside.reached) {
         _ if !context.is_company() => say(msg!("page-settings-online", online, count = paired)),
-        (false, _) => say("page-yes"),
-        (true, true) => say("page-settings-nearby-only"),
-        (true, false) => say("page-no"),
+        _ if is_out_of_reach => say("page-no"),
+        Some(at) => say(msg!("page-settings-reached", at)),
+        None => say("page-settings-not-reached"),
     };
     let has_devices = !context.is_company() && !context.items(ListDevices::new()).await?.is_empty();
     let reached = if has_devices { "devices-page-reached" } else { "page-settings-companies" };
@@ -96,10 +96,11 @@ async fn settings(context: PageContext) -> PageResult {
             (subheading("page-settings-doing"))
             ul.ledger {
                 (status_row("page-settings-runs", succeeded(locale().since(began).render()), false))
-                (status_row(reached, reach, false))
+                (status_row(reached, reach, is_out_of_reach))
                 (status_row("page-settings-copied", copied, is_old))
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
+            @if context.is_company() { (link_line("/settings/reach", "page-settings-reach")) }
             (link_line("/settings/check", if context.is_phone() { "phone-check" } else { "page-settings-check" }))
         }
         (context.section(Section::Settings).await?)
@@ -262,8 +263,7 @@ pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 /// A backup, which the 24 words open.
 async fn copy(context: PageContext) -> PageResult {
     context.hand_over(Handover::NeedsWords("/settings#copies")).await?;
-    let download =
-        context.page.client().download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
+    let download = context.client.download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
     // With the length, the browser shows the progress and notices a download that was cut short.
     let length = download.header(CONTENT_LENGTH.as_str()).map(|length| [(CONTENT_LENGTH, length.to_owned())]);
     Ok((length, attached("backup", "application/octet-stream", download.into_body())).into_response())

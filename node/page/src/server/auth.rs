@@ -50,7 +50,7 @@ const SESSIONS_MAX: usize = 16;
 const COOKIE_NAME: &str = "allod";
 
 /// Says whether a request comes from our own origin. No script can set it.
-const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
+pub(super) const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
@@ -79,7 +79,7 @@ struct Session {
     said: Option<Markup>,
 }
 
-fn same(one: &str, other: &str) -> bool {
+pub(super) fn same(one: &str, other: &str) -> bool {
     one.as_bytes().ct_eq(other.as_bytes()).into()
 }
 
@@ -169,19 +169,19 @@ impl Auth {
     }
 
     fn with<T>(&self, headers: &HeaderMap, work: impl FnOnce(&mut Session) -> T) -> Option<T> {
-        let id = cookie(headers)?;
+        let id = cookie(headers, COOKIE_NAME)?;
         locked(&self.sessions).iter_mut().find(|session| same(&session.id, id)).map(work)
     }
 }
 
-fn cookie(headers: &HeaderMap) -> Option<&str> {
+pub(super) fn cookie<'h>(headers: &'h HeaderMap, wanted: &str) -> Option<&'h str> {
     let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
     let mut pairs = cookies.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-    pairs.find_map(|(name, value)| (name == COOKIE_NAME).then_some(value))
+    pairs.find_map(|(name, value)| (name == wanted).then_some(value))
 }
 
 /// The token in a form's address.
-fn token_of(uri: &Uri) -> Option<&str> {
+pub(super) fn token_of(uri: &Uri) -> Option<&str> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("token="))
 }
 
@@ -222,7 +222,7 @@ fn judge(page: &Page, request: &Request) -> Verdict {
 /// Checks a request, and adds the security headers to each answer.
 pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Response {
     let verdict = judge(&page, &request);
-    let mut response = match verdict {
+    let response = match verdict {
         // A stray request must not learn what runs here.
         Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
         Verdict::Launched => {
@@ -232,6 +232,11 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
         Verdict::Foreign => come_in_first(),
         Verdict::Ours => while_leased(&page, request, next).await,
     };
+    with_policy(response)
+}
+
+/// Adds the security headers.
+pub(super) fn with_policy(mut response: Response) -> Response {
     let headers = response.headers_mut();
     for (name, value) in [
         (CONTENT_SECURITY_POLICY, POLICY),
@@ -286,7 +291,7 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
 }
 
 /// Says why a node on PostgreSQL does not serve now.
-fn not_serving(failure: &Failure, method: &Method) -> Response {
+pub(super) fn not_serving(failure: &Failure, method: &Method) -> Response {
     let id = match failure.id {
         "node-standby" => "page-standby",
         "node-database-awaited" => "page-database-awaited",
@@ -335,6 +340,6 @@ mod tests {
     fn our_cookie_is_found_among_others() {
         let mut headers = HeaderMap::new();
         headers.append(COOKIE, HeaderValue::from_static("a=b; allod=xyz; allodx=no"));
-        assert_eq!(cookie(&headers), Some("xyz"));
+        assert_eq!(cookie(&headers, COOKIE_NAME), Some("xyz"));
     }
 }

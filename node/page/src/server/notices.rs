@@ -28,6 +28,7 @@ const QUIET: Duration = Duration::from_secs(10 * 60);
 /// What a company was notified of, in place of the hash of a name.
 const ANY_REQUEST: u64 = 0;
 const ANY_ASK: u64 = 1;
+const ANY_MESSAGE: u64 = 2;
 /// News that is not pressing is notified at most once a week.
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 /// How often deadlines are checked, and how soon again if the node was locked.
@@ -128,6 +129,12 @@ impl Page {
                 if event.event == "right_requested" && self.is_company() && !told.contains_key(&ANY_REQUEST) {
                     told.insert(ANY_REQUEST, Instant::now());
                     self.notify("customers-request-new", "customers-request-new-how", "/".to_owned());
+                }
+                let writer = if self.is_company() { ANY_MESSAGE } else { names.hash_one((&event.peer, ANY_MESSAGE)) };
+                if event.event == "message" && !told.contains_key(&writer) {
+                    told.insert(writer, Instant::now());
+                    let title = msg!("threads-notice", peer = event.peer.as_text());
+                    self.notify(title, "threads-notice-how", crate::threads::HERE.to_owned());
                 }
                 // Anybody can scan a company's code, so its customers share one quiet time.
                 let peer = if self.is_company() { ANY_ASK } else { peer };

@@ -12,6 +12,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
+    operations::checks::{self, CHECK},
     peer::{about, case::Case, petname::EVERYBODY, relationship::Relationship},
     record,
     sharing::{
@@ -21,7 +22,7 @@ use crate::{
     },
     step::{
         command::{Direction, Mode, SetItem, WatchEvent, Whose, Written},
-        tx::{StepResult, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -46,6 +47,10 @@ impl Live {
         if record.id.as_str() == "me" {
             return Err(Refusal::GiftOwnDetails { record: record.to_string() }.into());
         }
+        let is_check = record.kind.as_str() == CHECK;
+        if is_check && peer == EVERYBODY {
+            return Err(Refusal::BadCheck {}.into());
+        }
         if peer == EVERYBODY {
             refuse_taken(tx, record, Whose::Everybody)?;
             // This names no recipient, so it goes only under a `*` that somebody granted by hand.
@@ -59,9 +64,16 @@ impl Live {
         refuse_taken(tx, record, Whose::Peer(peer.id))?;
         let mut ours = Grant::with(tx, peer.id)?;
         ours.retain(|grant| grant.direction == Direction::Given);
-        let (selectors, is_by_column) = still_to_give(tx, &peer, &ours, record, items)?;
+        let (selectors, is_by_column) = match still_to_give(tx, &peer, &ours, record, items) {
+            // The company keeps the result of its check, also if the customer wants no copy.
+            Err(StepError::Refused(Refusal::GiftRefused { .. })) if is_check => (Vec::new(), false),
+            other => other?,
+        };
 
         let written = write(tx, record, items, &peer, is_by_column)?;
+        if is_check {
+            checks::require_whole(tx, record, items)?;
+        }
         // Only this customer can follow the record, so the grants of all others are never read.
         let mut followers = Followers::among(ours.iter().filter(|grant| !grant.is_over()).map(|grant| grant.id));
         let mut marked = BTreeSet::new();

@@ -6,15 +6,16 @@ use crate::{
         waits::{Posting, Telling},
     },
     model::{
+        audit::{ActorKind, Deed},
         id::RelationshipId,
-        limits::{SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
+        limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
         path::FieldPath,
         purpose::Purpose,
         refusal::Refusal,
     },
     peer::{about, case::Case, chosen::Chosen, relationship::Relationship},
     sharing::{
-        downloads,
+        audit, downloads,
         grant::Kept,
         reading::{
             self, ReadOutcome,
@@ -42,7 +43,7 @@ impl Live {
         usage: &Usage,
     ) -> StepResult<Vec<PersonView>> {
         about::require_company(tx)?;
-        if let Usage::Counted { reason } = usage {
+        if let Usage::Counted { reason } | Usage::Passed { reason, .. } = usage {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
         let (mut views, mut spent_bytes) = (Vec::new(), 0);
@@ -90,6 +91,7 @@ impl Live {
             uses.count(peer.id, grant, place, reason, tx.now);
         }
         uses.write(tx)?;
+        audit::note(tx, peer.id, Deed::Read, Some(purpose), paths);
         let goes_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
         if goes_now {
             usage::report(tx, &peer)?;
@@ -113,9 +115,16 @@ impl Live {
         let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
         let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
         let (mut downloaded, mut ends) = (Vec::new(), Vec::new());
-        for (mut grant, mut loan, current) in loans::readable(tx, &peer, purposes, heard)? {
+        let mut readable = loans::readable(tx, &peer, purposes, heard)?;
+        if let Usage::Passed { to, .. } = usage {
+            readable = loans::for_recipient(tx, readable, to)?;
+        }
+        for (mut grant, mut loan, current) in readable {
             if *usage != Usage::NoValues {
                 let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
+                if let Some(deed) = deed_of(tx, usage).filter(|_| !places.is_empty()) {
+                    audit::note(tx, id, deed, Some(&grant.purpose), places.iter().map(|at| grant.selector(*at)));
+                }
                 match usage {
                     Usage::Counted { reason } => {
                         places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
@@ -124,6 +133,10 @@ impl Live {
                         grant.kept = Kept::Untold;
                         grant.save(tx);
                         is_untold = true;
+                    }
+                    Usage::Passed { to, reason } if !places.is_empty() => {
+                        usage::report_passed(tx, &peer, &mut grant, &places, [to, reason])?;
+                        self.wait_for(tx, &peer)?;
                     }
                     Usage::Downloaded(_) if !places.is_empty() => {
                         usage::count_download(tx, &grant, &places)?;
@@ -135,14 +148,33 @@ impl Live {
             }
             view.loans.push(loan);
         }
+        if let Usage::Passed { to, .. } = usage
+            && view.loans.iter().all(|loan| loan.records.is_empty())
+        {
+            return Err(Refusal::RecipientNotNamed { name: to.chars().take(NAME_MAX_BYTES).collect() }.into());
+        }
         // The report of a download is never held back, or a confirmation of a purge could overtake it.
         let is_urgent = !downloaded.is_empty() && self.sessions.is_live(id);
         if let Usage::Downloaded(download) = usage {
+            let lent = view.loans.iter().filter(|loan| !loan.records.is_empty());
+            let purpose = lent.clone().next().map(|loan| &loan.purpose);
+            audit::note(tx, id, Deed::Downloaded, purpose, lent.flat_map(|loan| &loan.selectors));
             downloads::add(tx, *download, id, downloaded, ends.into_iter().min())?;
         }
         if peer.state == PeerState::Paired && (is_urgent || is_untold && self.sessions.takes_report(id)) {
             usage::report(tx, &peer)?;
         }
         Ok(PersonView { name: peer.petname, state: peer.state, since: peer.since, is_cut: budget.is_cut, ..view })
+    }
+}
+
+/// What the audit calls the reading of a loan. The node's own search and mirror hand nothing to anybody, and a download
+/// has one line for all loans.
+fn deed_of(tx: &Tx<'_>, usage: &Usage) -> Option<Deed> {
+    match usage {
+        Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
+        Usage::Kept => tx.audit.actor.as_ref().filter(|actor| actor.kind != ActorKind::Computer).map(|_| Deed::Read),
+        Usage::Counted { .. } => Some(Deed::Read),
+        Usage::Passed { .. } => Some(Deed::Passed),
     }
 }

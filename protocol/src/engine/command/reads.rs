@@ -6,6 +6,7 @@ use crate::{
         waits::{Copies, LiveRead},
     },
     model::{
+        audit::Deed,
         id::RelationshipId,
         limits::SHORT_TEXT_MAX_BYTES,
         path::{FieldName, FieldPath, Path},
@@ -13,6 +14,7 @@ use crate::{
     },
     peer::{case::Case, concern::Noted, log, relationship::Relationship},
     sharing::{
+        audit,
         grant::{self, Grant},
         reading::{self, ReadOutcome},
     },
@@ -43,6 +45,8 @@ impl Live {
         }
         let relationship = Relationship::named(tx, &peer)?;
         let id = relationship.id;
+        // A read that waits for its lender is answered in a later step, which does not know who asked.
+        audit::note(tx, id, Deed::Read, why.purpose.as_ref(), &paths);
         let can_be_asked = relationship.state == PeerState::Paired && relationship.can_be_dialled();
         if can_be_asked && self.first_word.is_awaited(id) {
             self.first_word.wait(ticket, id, peer, paths, why, tx.now.running);
@@ -85,7 +89,13 @@ impl Live {
     }
 
     /// Reads fields through the cache. `None` if any of them needs the slow path.
-    fn get_cached(&mut self, tx: &Tx<'_>, paths: &[Path], peer: &str, why: &Why) -> StepResult<Option<Vec<FieldView>>> {
+    fn get_cached(
+        &mut self,
+        tx: &mut Tx<'_>,
+        paths: &[Path],
+        peer: &str,
+        why: &Why,
+    ) -> StepResult<Option<Vec<FieldView>>> {
         let Some(known) = self.cache.peer(tx, peer)? else { return Ok(None) };
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
@@ -102,6 +112,7 @@ impl Live {
         for reading in &readings {
             self.uses.count(known.id, reading.grant, reading.selector, &why.reason, tx.now);
         }
+        audit::note(tx, known.id, Deed::Read, why.purpose.as_ref(), paths);
         Ok(Some(readings.into_iter().map(|reading| reading.view).collect()))
     }
 

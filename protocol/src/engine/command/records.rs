@@ -72,7 +72,7 @@ impl Live {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         for one in gone {
-            let whose = about::whose(tx, &one.path.record)?;
+            let whose = about::audience(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
             marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, has_it)?);
         }
@@ -92,7 +92,7 @@ impl Live {
         self.wait_for_all(tx, &marked)?;
         let mut followers = delivery::Followers::of(tx)?;
         for one in written.iter().filter(|one| !one.unchanged) {
-            let whose = about::whose(tx, &one.path.record)?;
+            let whose = about::audience(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
             marked.extend(followers.mark(tx, &one.path, None, whose, has_it)?);
             // A record's id can be lent too, and it exists as soon as the record has a field.
@@ -165,7 +165,7 @@ impl Live {
             Path::Record(record) => (record, None),
             Path::Field(path) => (&path.record, Some(&path.field)),
         };
-        let whose = about::whose(tx, record)?;
+        let whose = about::audience(tx, record)?;
         let removed = record::remove(tx, record, field)?;
         let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
         let telling = self.withdraw(tx, vec![Gone { record: record.clone(), whose, fields: removed }])?;

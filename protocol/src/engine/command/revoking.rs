@@ -9,6 +9,7 @@ use crate::{
         grant::{self, Ended, Grant},
         grant_history,
         holding::drop_all,
+        recipients,
         revocation::{still_lent, take_back},
         suspended, usage,
     },
@@ -134,7 +135,9 @@ impl Live {
         }
         self.plan_renewal(tx, relationship)?;
         self.press_end(tx, relationship)?;
+        let named = revoked.iter().flat_map(|(grant, one)| recipients::of_selectors(&grant.recipients, &one.selectors));
         let answer = command::RevokeGrant::output(RevokedView {
+            recipients: named.collect(),
             revoked: revoked.into_iter().map(|(_, one)| one).collect(),
             still_lent: still,
             purge: Purge::Awaited,

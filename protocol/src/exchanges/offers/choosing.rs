@@ -1,5 +1,7 @@
 //! What a seller does when it is chosen: by a stranger's sealed choice, and then by their entry.
 
+use std::time::Duration;
+
 use allod_crypto::{XWingSecret, pairing::Invitation};
 
 use super::{
@@ -7,18 +9,28 @@ use super::{
     own::{Audience, OwnOffer, Shop},
 };
 use crate::{
-    model::market::first_half,
+    model::{market::first_half, path::Selector},
     peer::{
+        case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         relationship::Relationship,
         watch_event,
     },
-    sharing::{clauses::sets, terms::promised},
-    step::{
-        store::StoreResult,
-        tx::{StepResult, Tx},
+    sharing::{
+        ask::{self, Ask},
+        clauses::sets,
+        recipients,
+        terms::promised,
     },
-    wire::post::{Choice, Post},
+    step::{
+        command::{Lending, Mode, PeerState},
+        store::StoreResult,
+        tx::{StepError, StepResult, Tx},
+    },
+    wire::{
+        offer::Offer,
+        post::{Choice, Post},
+    },
 };
 
 /// The invitation in a post, if that is a choice of an offer of ours that can be chosen.
@@ -37,6 +49,27 @@ pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invita
 
 fn chosen(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
     OwnOffer::find(tx, body.offer)?.map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
+}
+
+/// An offer names no recipients, so the loan of a choice allows none. This asks for what ours would get of it.
+fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> StepResult<()> {
+    const ONCE_IN: Duration = Duration::from_secs(86_400);
+    let mut selectors = Vec::from_iter(offer.asks.iter().cloned().map(Selector::Field));
+    let named = recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
+    selectors.retain(|selector| named.iter().any(|one| one.selectors.contains(selector)));
+    // A customer who chooses again and again must not fill our store with asks.
+    let is_repeated = |ask: &Ask| ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ONCE_IN;
+    if named.is_empty() || peer.state != PeerState::Paired || Ask::with(tx, peer.id)?.iter().any(is_repeated) {
+        return Ok(());
+    }
+    let (until, mode) = (Some(tx.wall().after(Duration::from_secs(offer.keeps_s))), Mode::usual_for(&selectors));
+    let purpose = offer.purpose.clone();
+    let lending = Lending { peer: peer.petname.clone(), selectors, purpose, until, mode, terms: None };
+    match tx.attempt(|tx| ask::ask(tx, peer, &lending, &[], Some(offer.name.as_str()), None)) {
+        // Failing here would block the peer's log.
+        Ok(_) | Err(StepError::Refused(_)) => Ok(()),
+        Err(stop) => Err(stop),
+    }
 }
 
 impl EntryHandler for Chosen {
@@ -71,6 +104,7 @@ impl EntryHandler for Chosen {
         if own.ending(tx.wall()).is_some() {
             return Ok(());
         }
+        ask_for_recipients(tx, peer, &own.offer)?;
         let mut texts: Vec<_> =
             own.offer.terms.iter().filter_map(|code| sets::ready(code)).map(|set| set.clauses).collect();
         if let Audience::Peer { terms, .. } = own.audience {

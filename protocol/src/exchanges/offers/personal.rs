@@ -1,4 +1,5 @@
-//! What a company holds of one person's shopping: their quote requests, its quotes, and what they follow and chose.
+//! What a company holds of one person's shopping: their quote requests, its quotes, what they follow and chose, and
+//! the messages between the two.
 //!
 //! None of it is a record, so an answer to their request about their data collects it here.
 
@@ -7,6 +8,7 @@ use super::{
     own::{Index, OwnOffer},
 };
 use crate::{
+    exchanges::threads,
     model::{
         market::OfferId,
         path::FieldName,
@@ -29,6 +31,7 @@ pub(crate) enum Personal {
     Following(Following),
     Quote(Box<Quote>),
     Choice { row: Key, offer: OfferId, at: Timestamp },
+    Message(threads::Stored),
 }
 
 /// A quote that we made to the customer.
@@ -50,6 +53,7 @@ impl Personal {
                 all.push(Self::Choice { offer: row.sixteen(1).into(), row, at });
             }
         }
+        all.extend(threads::Stored::all(tx, peer)?.into_iter().map(Self::Message));
         Ok(all)
     }
 
@@ -60,12 +64,14 @@ impl Personal {
             Self::Quote(quote) => ("quote", quote.0.id.long()),
             Self::Following(_) => ("followed_offers", "all".to_owned()),
             Self::Choice { offer, .. } => ("chosen_offer", offer.long()),
+            Self::Message(stored) => (threads::KIND, stored.id.clone()),
         }
     }
 
     pub(crate) fn fields(&self) -> Vec<(FieldName, Value)> {
         let list = |texts: &mut dyn Iterator<Item = String>| Value::List(texts.map(Scalar::Text).collect());
         let fields = match self {
+            Self::Message(stored) => stored.fields(),
             Self::Quote(quote) => vec![
                 ("name", Value::text(&quote.0.offer.name)),
                 ("category", Value::text(quote.0.offer.category.as_str())),
@@ -95,6 +101,7 @@ impl Personal {
 
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         match self {
+            Self::Message(stored) => stored.erase(tx),
             Self::Wish(wish) => wish.remove(tx),
             Self::Quote(quote) => quote.0.erase(tx),
             Self::Following(row) => row.remove(tx),

@@ -20,6 +20,7 @@ use crate::{
         agreement,
         ask::Ask,
         grant::{Grant, Terms, overlap},
+        recipients,
         terms::choice::agreement_for,
     },
     step::{
@@ -108,7 +109,8 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
             grant.purpose == ask.purpose && grant.selectors.iter().any(|lent| lent.selector == *selector)
         });
         let mode = if selector.kind().is_computed() { Mode::Once } else { ask.mode };
-        match newest.filter(|grant| grant.mode == mode && rule.names(selector)) {
+        let is_accepted = |grant: &Grant| recipients::are_among(&ask.recipients, &grant.recipients, selector);
+        match newest.filter(|grant| grant.mode == mode && rule.names(selector) && is_accepted(grant)) {
             Some(grant) => {
                 selectors.push(selector.clone());
                 used.push(grant);
@@ -119,7 +121,9 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
     }
     // What the person lent under signed terms is only lent again under the same terms.
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
-        Ok(hash) if used.iter().all(|grant| [hash, agreement::built_in()].contains(&grant.agreement)) => Some(hash),
+        Ok(hash) if used.iter().all(|grant| grant.agreement == hash || agreement::is_built_in(&grant.agreement)) => {
+            Some(hash)
+        }
         Ok(_) | Err(StepError::Refused(_)) => return Ok(None),
         Err(stop) => return Err(stop.into_fault()),
     };

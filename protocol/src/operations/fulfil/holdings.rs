@@ -88,7 +88,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
     Ok(all)
 }
 
-/// The customer's quote requests, what they follow and what they chose, each in the form of a record.
+/// The customer's quote requests, what they follow and chose, and the messages, each in the form of a record.
 pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Personal, Holding)>> {
     let with_form = |one: Personal| {
         let ((kind, id), fields) = (one.name(), one.fields());

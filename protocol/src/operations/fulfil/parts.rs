@@ -275,6 +275,7 @@ impl Task for PutPart {
         self.erased.retain(|(_, records)| *records > 0);
         self.kept.retain(|one| one.records > 0);
         self.check(&request, tx.wall())?;
+        crate::sharing::audit::note_deed(tx, request.relationship, crate::model::audit::Deed::Answered);
         let Self { system, page, more, records, erased, kept, .. } = self;
         let first = key(tx, &request, &system, 0);
         let mut row: PartRow = tx.get(&first)?.filter(|_| page != 1).unwrap_or_default();

@@ -49,7 +49,7 @@ impl Holders {
         has_value: bool,
         most: usize,
     ) -> StoreResult<Vec<String>> {
-        let whose = about::whose(tx, &path.record)?;
+        let whose = about::audience(tx, &path.record)?;
         let live = match (whose, &mut self.live) {
             (Whose::Peer(peer), _) => &live_readers(tx, Grant::open_with(tx, peer)?),
             (_, Some(live)) => &*live,

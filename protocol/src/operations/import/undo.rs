@@ -235,7 +235,7 @@ impl Undoing {
             if self.has_to_wait(tx, &record, all)? {
                 return Ok(false);
             }
-            let whose = about::whose(tx, &record)?;
+            let whose = about::audience(tx, &record)?;
             let fields = take_out(tx, &record, None)?;
             let mut brought = ImportDigests::load(tx, wrote.record)?;
             brought.forget();
@@ -284,7 +284,7 @@ impl Undoing {
         let more = writing.finish(tx)?;
         add(tx, more)?;
         for name in added {
-            let whose = about::whose(tx, &record)?;
+            let whose = about::audience(tx, &record)?;
             let fields = take_out(tx, &record, Some(&name))?;
             self.gone.push(Gone { record: record.clone(), whose, fields });
         }

@@ -3,11 +3,12 @@ use std::{collections::BTreeMap, time::Duration};
 use super::*;
 use crate::{
     engine::fixtures::Ours,
-    model::value::Value,
+    model::{purpose::Purpose, value::Value},
     peer::relationship::Side,
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
         mirror::{DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
+        recipients::OurRecipients,
         systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
     },
     step::command::{self, Command, Input, PeerState, SetItem},
@@ -103,6 +104,18 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
         lets_in(&mut second) && has(&mut second, "price/7/net", "1") && has(&mut second, "contact/me/name", "Shop")
     );
     assert!(company.0.values().all(|item| item.version == 1), "neither adopting nor using a key publishes");
+}
+
+#[test]
+fn all_shards_have_the_same_recipients() {
+    let (mut company, mut first, mut second) = company();
+    let dpd = command::Recipient::new("DPD".into(), "dpd.example".into(), vec!["contact/me/name".parse().unwrap()]);
+    let listed = does(&mut first, OurRecipients::Add(Purpose::parse("delivery").unwrap(), dpd));
+    company.spreads(&mut first, &mut second);
+    assert_eq!(does(&mut second, OurRecipients::List), listed);
+    does(&mut second, OurRecipients::Remove("DPD".into()));
+    company.spreads(&mut second, &mut first);
+    assert_eq!(does(&mut first, OurRecipients::List), []);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The tasks that read records, asks and grants. None of them writes.
 
 use crate::{
-    exchanges::wishes,
+    exchanges::{threads, wishes},
     model::{
         path::{FieldPath, Kind, Selector},
         refusal::Refusal,
@@ -50,10 +50,13 @@ impl Task for Export {
     type Output = Listing<ExportedRecord>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut listing = record::export(tx, self.kind.as_ref(), &self.page)?;
-        listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
-        wishes::add_to_export(tx, self.kind.as_ref(), &mut listing)?;
-        Ok(listing)
+        let (tx, kind) = (&*tx, self.kind.as_ref());
+        threads::export(tx, kind, &self.page, || {
+            let mut listing = record::export(tx, kind, &self.page)?;
+            listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
+            wishes::add_to_export(tx, kind, &mut listing)?;
+            Ok(listing)
+        })
     }
 }
 

@@ -11,7 +11,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
-    sharing::{cell::HeldCell, grant::Grant},
+    sharing::{cell::HeldCell, grant::Grant, recipients},
     step::{
         command::{Direction, LoanView, Mode, Usage},
         store::StoreResult,
@@ -87,6 +87,31 @@ pub(crate) fn readable(
     }
     let current = overlap::current(&Vec::from_iter(loans.iter().map(|(grant, _)| grant)));
     Ok(loans.into_iter().zip(current).map(|((grant, loan), places)| (grant, loan, places)).collect())
+}
+
+/// Narrows what [`readable`] returned to what may be handed to the recipient of this name.
+pub(crate) fn for_recipient(
+    tx: &Tx<'_>,
+    loans: Vec<(Grant, LoanView, Vec<u16>)>,
+    name: &str,
+) -> StoreResult<Vec<(Grant, LoanView, Vec<u16>)>> {
+    let mut naming = Vec::new();
+    for (grant, loan, _) in loans {
+        let Some(named) = grant.recipient(name).cloned() else { continue };
+        // The name may stand for somebody else by now, whom the lender never accepted.
+        if recipients::ours(tx, grant.purpose.as_str())?.iter().all(|now| now.name != name || now.site == named.site) {
+            naming.push((grant, loan, named));
+        }
+    }
+    // A later loan that does not name the recipient hides nothing from it.
+    let current = overlap::current(&Vec::from_iter(naming.iter().map(|(grant, ..)| grant)));
+    let mut narrowed = Vec::new();
+    for ((grant, loan, named), mut places) in naming.into_iter().zip(current) {
+        places.retain(|place| named.selectors.contains(grant.selector(*place)));
+        let loan = LoanView { selectors: grant.selectors_at(&places), ..loan };
+        narrowed.push((grant, loan, places));
+    }
+    Ok(narrowed)
 }
 
 /// Adds the copies to a loan that [`readable`] returned. Returns the selectors that had any.

@@ -18,9 +18,10 @@ use crate::{
     sharing::{
         agreement,
         grant::{Grant, hex},
+        recipients,
     },
     step::{
-        command::Direction,
+        command::{Direction, Recipient},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -42,7 +43,7 @@ pub struct LoanSigned {
 
 /// The statement that both sides sign for a loan. It is text, so that a reader needs no decoder.
 #[must_use]
-pub fn statement(loan: &Granted) -> String {
+pub fn statement(loan: &Granted, named: &[Recipient]) -> String {
     let mut lines = vec![
         format!("agreement {}", hex(&loan.agreement)),
         format!("grant {}", loan.grant.long()),
@@ -52,6 +53,10 @@ pub fn statement(loan: &Granted) -> String {
     ];
     lines.extend(loan.not_after.map(|until| format!("until {}", until.as_millis())));
     lines.extend(loan.selectors.iter().map(|selector| format!("selector {selector}")));
+    for one in recipients::extra(named, &loan.selectors).unwrap_or_default().0 {
+        let places = Vec::from_iter(one.selectors.iter().map(u16::to_string)).join(",");
+        lines.push(format!("recipient {} {places} {}", one.site, one.name));
+    }
     lines.join("\n")
 }
 
@@ -61,12 +66,12 @@ pub(super) fn key(loan: &Grant) -> Key {
 
 /// Ed25519 is deterministic, so our own signature need not be stored.
 fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
-    peer.sign(tx, SIGNED_AS, statement(&loan.said()).as_bytes()).to_vec()
+    peer.sign(tx, SIGNED_AS, statement(&loan.said(), &loan.recipients).as_bytes()).to_vec()
 }
 
 /// Sends our signature of a loan, if it is under signed terms.
 pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> StepResult<()> {
-    if loan.agreement == agreement::built_in() || !peer.may_be_told() {
+    if agreement::is_built_in(&loan.agreement) || !peer.may_be_told() {
         return Ok(());
     }
     let body = LoanSigned { grant: loan.id, signature: ours(tx, peer, loan) };
@@ -89,7 +94,12 @@ impl EntryHandler for LoanSigned {
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
         let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
             && !tx.has(&key(&loan))?
-            && is_signed(peer.their_key().to_bytes(), SIGNED_AS, statement(&loan.said()).as_bytes(), &self.signature);
+            && is_signed(
+                peer.their_key().to_bytes(),
+                SIGNED_AS,
+                statement(&loan.said(), &loan.recipients).as_bytes(),
+                &self.signature,
+            );
         Ok(may.then_some(loan))
     }
 
@@ -116,6 +126,8 @@ fn covers(agreed: &Proposal, loan: &Grant) -> bool {
 #[derive(Clone, Debug)]
 pub struct Receipt {
     pub loan: Granted,
+    /// Those whom the loan names. What was handed to them is left out.
+    pub recipients: Vec<Recipient>,
     /// The lender is in `person`, and the holder in `company`.
     pub parties: Parties,
     /// What the holder calls itself.
@@ -137,7 +149,7 @@ impl Task for Issue {
         let loan = Grant::named(tx, &self.0)?;
         let (peer, we_lend) = (Relationship::load(tx, loan.relationship)?, loan.direction == Direction::Given);
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
-        if agreed.is_none() && loan.agreement != agreement::built_in() {
+        if agreed.is_none() && !agreement::is_built_in(&loan.agreement) {
             return Err(Refusal::AgreementGone { id: self.0 }.into());
         }
         let ours = agreed.is_some().then(|| ours(tx, &peer, &loan));
@@ -145,6 +157,7 @@ impl Task for Issue {
         let holder = if we_lend { Some(&peer.their_profile) } else { peer.told_profile.as_ref() };
         Ok(Receipt {
             loan: loan.said(),
+            recipients: recipients::heard(loan.extras().get(), &loan.said().selectors),
             parties: Parties::of(&peer, we_lend),
             holder: holder.map(|profile| profile.name.clone()).unwrap_or_default(),
             negotiation: agreed.map(|agreed| agreed.body),

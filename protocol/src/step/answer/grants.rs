@@ -40,8 +40,20 @@ words! {
     }
 }
 
+/// Somebody else who gets fields of an ask or a grant, such as a carrier. Its name and site are the holder's word.
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub struct Recipient {
+    pub name: String,
+    pub site: String,
+    pub selectors: Vec<Selector>,
+    /// The selectors whose values the holder says it has handed over, and when it last did.
+    pub passed: Vec<Selector>,
+    pub passed_at: Option<Timestamp>,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AskView {
+    pub recipients: Vec<Recipient>,
     pub ask: String,
     pub peer: String,
     pub direction: AskDirection,
@@ -111,6 +123,7 @@ words! {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantView {
+    pub recipients: Vec<Recipient>,
     pub grant: String,
     pub peer: String,
     pub direction: Direction,
@@ -150,6 +163,8 @@ pub struct RevokedGrant {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RevokedView {
+    /// Those who were allowed to get any of it. A revocation does not reach them.
+    pub recipients: Vec<Recipient>,
     pub revoked: Vec<RevokedGrant>,
     pub still_lent: Vec<(String, Selector)>,
     pub purge: Purge,
@@ -161,6 +176,8 @@ pub struct RevokedView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UsedView {
+    /// The recipient to whom the holder handed it.
+    pub passed_to: Option<String>,
     pub at: Timestamp,
     pub peer: String,
     pub direction: Direction,

@@ -21,6 +21,9 @@ pub enum Usage {
     /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in it, and each field
     /// counts as used once. Both are durable before the answer, and the lender is told that it was a download.
     Downloaded(DownloadId),
+    /// They go to the recipient of this name, so only what running loans allow it is read. The report to the lender
+    /// is durable before the answer. It is refused if there is no such value.
+    Passed { to: String, reason: String },
     /// The node's own search hashes their words, and hands nothing out. Only the first 64 KiB of a person are read, and
     /// nobody is told.
     Indexed,

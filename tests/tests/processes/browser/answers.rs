@@ -61,10 +61,13 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.click("#number-client_no");
     browser.follow(BUTTON);
     invites(&shop, &ben, "--account 0042");
-    browser.follow("a[href='/customer-list']");
+    browser.follow("main p a[href='/customers']");
+    browser.awaits("table", "In Allod");
+    browser.awaits("h1", "4 customers");
     browser.look("customer-list");
-    browser.follow(".ledger button");
-    browser.awaits("h1", "One row out of 4");
+    browser.follow("table a");
+    browser.awaits("#record", "his lamp");
+    browser.look("customer-record");
 
     invites(&shop, &camille, "");
     browser.go(&format!("/requests/{}", asks(&camille, &shop, "erase")));
@@ -77,8 +80,10 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.look("queue-probable");
     browser.click("#outcome-done");
     browser.follow(BUTTON);
-    browser.go("/customer-list");
-    assert_eq!(browser.texts(".ledger h2"), ["Ana Lopez", "Zoé Petit"]);
-    browser.follow(".ledger h2 a");
+    browser.go("/customers");
+    assert_eq!(browser.texts("table a[href^='/customer-list/']"), ["Ana Lopez", "Zoé Petit"]);
+    browser.follow("table a[href^='/customer-list/']");
+    browser.look("customer-unconnected");
+    browser.follow("#record a");
     browser.look("record-unlinked");
 }

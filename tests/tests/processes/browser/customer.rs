@@ -217,6 +217,10 @@ impl Story {
         browser.follow("button[value=send]");
         until("the report arrives", 60, || !self.ana.items("breaches").is_empty());
 
+        browser.go("/settings");
+        browser.follow("a[href='/settings/reach']");
+        browser.look("settings-reach");
+
         browser.go("/shop/domain");
         for (site, english, french) in
             [("no site", "isn’t a website name", "no site"), ("cave.localhost", "didn’t respond", "répondu")]

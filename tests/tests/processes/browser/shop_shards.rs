@@ -46,7 +46,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.click("#outcome-done");
     browser.follow("main form > .actions button");
     assert_eq!(second.does(&format!("rights show {request}"))["state"], "answered");
-    for screen in ["data", "data?q=42", "customer-list"] {
+    for screen in ["data", "data?q=42"] {
         browser.go(&format!("/{screen}"));
         browser.follow("a[href^='/shard/1/']");
         browser.awaits("main", "for group 1");

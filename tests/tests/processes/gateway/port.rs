@@ -19,7 +19,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     assert_eq!((&status["role"], &status["shard"]), (&json!("writer"), &json!(0)));
     assert_eq!(status["gateway"], format!("http://{}", shop.address));
 
-    let scopes = ["connect", "ask", "feed", "read:care", "give", "rights", "metrics", "offers"];
+    let scopes = ["connect", "ask", "feed", "read:care", "give", "rights", "metrics", "offers", "messages"];
     let all_but = scopes.map(|left_out| {
         let others = Vec::from_iter(scopes.into_iter().filter(|scope| *scope != left_out));
         (left_out.trim_end_matches(":care"), shop.key(&format!("k --scope {}", others.join(","))))
@@ -47,7 +47,10 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
         "feed GET /v1/feed",
         "feed GET /v1/people",
         "feed POST /v1/feed/done",
+        "give POST /v1/people/person/invoices",
         "give PUT /v1/people/person/records/kind/id",
+        "messages GET /v1/people/person/messages",
+        "messages POST /v1/people/person/messages",
         "metrics GET /metrics",
         "offers DELETE /v1/offers/id",
         "offers GET /v1/intents",
@@ -56,6 +59,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
         "offers POST /v1/intents/id/offers",
         "offers POST /v1/offers",
         "read GET /v1/people/person",
+        "read POST /v1/people/person/passed",
         "read POST /v1/people/person/used",
         "rights GET /v1/rights",
         "rights PUT /v1/people/person/rights/request",

@@ -77,7 +77,7 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
 }
 
 /// The whole id of each number's customer, where exactly one has it.
-pub async fn with_numbers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
+async fn with_numbers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
     // A person's home refuses even where there are no numbers.
     let mut found = api.output(WithNumbers(Vec::new())).await?;
     for some in numbers.chunks(NUMBERS_PER_STEP) {

@@ -122,11 +122,11 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
 
 /// Whether a table has dated rows, and a meter's titles or a unit of energy as a cell of its own.
 fn is_meter(text: &str, separator: char) -> bool {
-    let rows = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells).filter(|row| filled(row) > 1);
+    let rows = Rows::new(text, separator).take(HEADER_SEARCH_LINES).map(|row| row.cells);
     let is_dated = |cell: &str| is_day(without_hour(cell).0) || counted_day(cell).is_some() && cell.len() > 9;
     let (dated, others): (Vec<_>, Vec<_>) = rows.partition(|row| row.iter().any(is_dated));
     let units = dated.iter().filter(|row| row.iter().any(meter::is_energy_unit)).count();
-    let mut titles = others.iter().filter(|row| !row.iter().any(is_value));
+    let mut titles = others.iter().filter(|row| filled(row) > 1 && !row.iter().any(is_value));
     !dated.is_empty() && (titles.any(meter::are_meters_titles) || units * 3 > dated.len())
 }
 

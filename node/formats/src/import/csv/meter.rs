@@ -220,7 +220,7 @@ impl Table<'_> {
         let lacking = || all.iter().map(|one| one.sort).filter(|sort| sort.unit.is_empty());
         let is_volume = |sort: Sort| ["gas", "water"].contains(&sort.commodity);
         let (lacks_unit, is_mixed) = (lacking().next().is_some(), !lacking().all(is_volume));
-        let guess = if is_mixed { Measure::Kwh } else { Measure::M3 };
+        let guess = if is_mixed && !is_volume(Sort::of(&self.above.words)) { Measure::Kwh } else { Measure::M3 };
         let unit = match lacks_unit.then(|| self.answer(Topic::Measure, |map| &mut map.measure, guess)) {
             Some(Measure::Kwh) | None => "kWh",
             Some(Measure::Wh) => "Wh",

@@ -47,13 +47,13 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
     Ok(go("/import/done"))
 }
 
-/// Says how many rows of a list have a customer, and leads to the list.
+/// Says how many rows of a list have a customer, and leads to the table.
 pub(super) fn numbered(answer: &ImportedJson) -> Markup {
     html! {
         @if let Some(count) = answer.numbered {
             p {
                 (msg!("customer-list-numbered", count)) " "
-                (link_to("/customer-list", "customer-list-see"))
+                (link_to("/customers", "customer-list-see"))
             }
         }
     }

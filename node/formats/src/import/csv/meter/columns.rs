@@ -60,9 +60,10 @@ pub(super) fn unit_of(plain: &str) -> &'static str {
 pub(in crate::import::csv) fn are_meters_titles(titles: &StringRecord) -> bool {
     let is_telling = |title: &str| {
         let (plain, sort) = (plain_title(title), Sort::of(title));
-        let is_counter = ["meterstand", "zahlerstand", "zaehlerstand"].iter().any(|word| plain.contains(word));
+        let is_own =
+            ["meterstand", "zahlerstand", "zaehlerstand", "teruglever", "verbruik"].iter().any(|it| plain.contains(it));
         let has_unit = ["kWh", "Wh", "MWh", "m³", "therm", "kW"].contains(&sort.unit);
-        (has_unit || is_counter || !sort.commodity.is_empty() && !sort.direction.is_empty())
+        (has_unit || is_own || !sort.commodity.is_empty() && !sort.direction.is_empty())
             && !WORDS.meters.other.are_in(&plain)
     };
     titles.iter().any(is_telling) || titles.iter().filter(|title| times::is_clock(title)).count() >= HOURS_MIN

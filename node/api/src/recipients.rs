@@ -1,0 +1,87 @@
+//! Those to whom a company hands lent values, such as its carrier.
+
+use allod_protocol::step::command::Recipient;
+
+use crate::{Items, ReadLentJson, Time, to_texts};
+
+operations! {
+    /// On a company's node: those to whom it hands lent values.
+    GET "/v1/recipients" ListRecipients -> Items<OwnRecipientJson>;
+
+    /// Adds a recipient for one purpose, or replaces the one of that name. Only later asks name it.
+    POST "/v1/recipients" AddRecipient(
+        /// 64 bytes at most.
+        name: String,
+        /// Its website's host, such as `dpd.example`. It is never contacted.
+        site: String,
+        purpose: String,
+        /// The selectors that it gets, 32 at most.
+        gets: Vec<String>,
+    ) -> Items<OwnRecipientJson>;
+
+    /// Removes a recipient from all purposes. Running loans go on naming it.
+    DELETE "/v1/recipients/{name}" RemoveRecipient[name] -> Items<OwnRecipientJson>;
+
+    /// On a company's node: what a customer's running loans allow a recipient to get. The customer is told that it
+    /// was handed over.
+    POST "/v1/peers/{name}/passed" PassOn[name](to: String) {
+        /// Only the loans for this purpose.
+        purpose: Option<String>,
+        /// A few words for the lender, 128 bytes at most.
+        reason: String,
+    } -> ReadLentJson;
+}
+
+json_structs! {
+    /// One of a company's recipients.
+    pub struct OwnRecipientJson from listed: (&'static str, Recipient) {
+        name: String = listed.1.name,
+        site: String = listed.1.site,
+        purpose: String = listed.0.to_owned(),
+        gets: Vec<String> = to_texts(listed.1.selectors),
+    }
+
+    /// Somebody else who gets a part of a loan. Name and site are the holder's word.
+    #[derive(Clone)]
+    pub struct RecipientJson from recipient: Recipient {
+        name: String,
+        site: String,
+        selectors: Vec<String>,
+        /// What the holder says it has handed over.
+        passed?: Vec<String>,
+        /// When it last did.
+        passed_at?: Option<Time>,
+    }
+}
+
+impl RecipientJson {
+    /// Each recipient once, with all that these loans allow it and have handed it.
+    pub fn merged<'r>(all: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
+        let mut merged = Vec::<Self>::new();
+        for one in all {
+            let Some(known) = merged.iter_mut().find(|known| known.name == one.name && known.site == one.site) else {
+                merged.push(one.clone());
+                continue;
+            };
+            for (own, more) in [(&mut known.selectors, &one.selectors), (&mut known.passed, &one.passed)] {
+                let new = Vec::from_iter(more.iter().filter(|selector| !own.contains(selector)).cloned());
+                own.extend(new);
+            }
+            known.passed_at = known.passed_at.max(one.passed_at);
+        }
+        merged
+    }
+
+    /// The recipient as far as it gets the wanted selectors, if it gets any.
+    pub fn only(mut self, is_wanted: impl Fn(&str) -> bool) -> Option<Self> {
+        self.selectors.retain(|selector| is_wanted(selector));
+        self.passed.retain(|selector| is_wanted(selector));
+        (!self.selectors.is_empty()).then_some(self)
+    }
+
+    /// What it may get, and is not known to have been handed.
+    #[must_use]
+    pub fn unreported(&self) -> Vec<String> {
+        self.selectors.iter().filter(|selector| !self.passed.contains(selector)).cloned().collect()
+    }
+}

@@ -1,0 +1,47 @@
+//! What a company's node keeps in memory about its router, and about the calls that reached it from outside.
+
+use std::{
+    path::Path,
+    sync::{Arc, Mutex},
+};
+
+use allod_core::{computer::blocking, failure::Failure, system::locked};
+use allod_home::config::OutsideFile;
+use allod_network::router::RouterError;
+
+/// The content of `outside.toml`, and how the last renewal ended.
+pub struct Outside {
+    file: Mutex<OutsideFile>,
+    /// Serialises writing the file.
+    saving: tokio::sync::Mutex<()>,
+    /// Why the router's address is not given out at present.
+    pub(crate) problem: Mutex<Option<RouterError>>,
+    /// Held while the router is asked, so that no renewal reopens a port that the owner has just closed.
+    pub(crate) turn: tokio::sync::Mutex<()>,
+    home: Arc<Path>,
+}
+
+impl Outside {
+    #[must_use]
+    pub fn load(home: &Path) -> Self {
+        let (saving, problem, turn) = Default::default();
+        Self { file: Mutex::new(OutsideFile::load(home)), saving, problem, turn, home: home.into() }
+    }
+
+    #[must_use]
+    pub fn file(&self) -> OutsideFile {
+        locked(&self.file).clone()
+    }
+
+    /// Changes the file. Nobody sees the change before it is durable.
+    pub(crate) async fn change(&self, change: impl FnOnce(&mut OutsideFile)) -> Result<(), Failure> {
+        let _saving = self.saving.lock().await;
+        let (mut file, home) = (self.file(), Arc::clone(&self.home));
+        change(&mut file);
+        if file != self.file() {
+            let saved = blocking(move || file.save(&home).map(|()| file)).await?;
+            *locked(&self.file) = saved;
+        }
+        Ok(())
+    }
+}

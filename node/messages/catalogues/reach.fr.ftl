@@ -1,0 +1,47 @@
+# Comment les clients joignent une entreprise depuis l’extérieur de son réseau.
+
+help-reach = Choisit l’adresse publique donnée aux clients de votre entreprise
+help-reach-router = Demande à votre box de rediriger le port d’Allod, tant qu’Allod est en marche
+help-reach-address = Donne à vos clients une adresse publique que vous avez mise en place
+help-reach-address-host = Un nom ou une adresse IP, avec le port vu par vos clients si ce n’est pas celui d’Allod
+help-reach-off = Cesse de donner cette adresse, et fait refermer le port par la box
+
+reach-reached = Un client vous a joint de l’extérieur le { $at }.
+reach-only-by-market = Un client vous a joint par un marché le { $at }. Aucun n’est encore passé par votre adresse publique.
+reach-not-yet = Aucun client ne vous a encore joint de l’extérieur. Pour faire l’essai, utilisez votre code de comptoir depuis un autre réseau.
+reach-chosen = Vos clients reçoivent désormais l’adresse { $address }. Créez un nouveau code de comptoir pour qu’il la contienne.
+reach-stopped = Cette adresse n’est plus donnée à vos clients. Les codes de comptoir qui la contiennent risquent de ne plus fonctionner.
+reach-left-open = Votre box n’a pas confirmé la fermeture du port. La plupart le referment dans l’heure. Vous pouvez le vérifier dans ses réglages.
+
+node-no-public-address = « { $address } » n’est pas une adresse publique. Indiquez un nom ou une adresse IP joignable depuis Internet, comme boutique.example ou boutique.example:4001. Si vous n’en avez pas, utilisez un marché.
+    .try = allod reach address boutique.example:4001 ; ou allod market add URL
+node-not-forwarded = { $why ->
+        [silent] Votre box n’a pas répondu : le port d’Allod n’est pas redirigé. Activez l’UPnP dans ses réglages, ou utilisez un marché.
+        [no_public_address] Votre box n’a pas d’adresse publique : rediriger un port ne servirait à rien. Votre fournisseur d’accès partage sans doute une même adresse entre plusieurs abonnés (CGNAT), ou un second routeur se trouve devant le vôtre. Utilisez un marché, ou demandez-lui une adresse IPv4 publique.
+        [not_listening] Allod n’accepte pas de connexions depuis le réseau de votre box : il n’y a aucun port à rediriger. Vérifiez ses réglages réseau.
+        [port_taken] Votre box redirige déjà le port d’Allod vers un autre appareil. Retirez cette règle dans ses réglages, ou utilisez un marché.
+       *[refused] Votre box a refusé de rediriger le port d’Allod. Autorisez l’UPnP pour cet ordinateur dans ses réglages, ou utilisez un marché.
+    }
+    .try = allod market add URL ; ou, une fois cela réglé : allod reach router
+
+## La page.
+
+reach-title = Comment vos clients vous joignent
+reach-one-shard = La box, l’adresse et ce que l’on en sait ne concernent que la partition { $shard }.
+reach-first-title = Comment vos clients vous joindront-ils ?
+reach-first-why = Leur Allod doit joindre cet ordinateur pour se relier, transmettre un changement ou reprendre des données. Choisissez l’un de ces trois moyens. Vous pourrez en changer dans les réglages.
+reach-first-later = Décider plus tard
+reach-market = Passer par un marché (recommandé)
+reach-market-how = Un marché transmet des messages scellés, sans pouvoir les lire, et fonctionne derrière n’importe quelle box. <b>Avec un téléphone, vos clients ne peuvent vous joindre que par un marché.</b> Demandez son adresse à quelqu’un de confiance, par exemple votre association de commerçants.
+reach-market-label = Adresse du marché
+reach-router = Faire rediriger le port par votre box
+reach-router-how = Allod demande à votre box de transmettre à cet ordinateur les connexions au port { $port }, tant qu’il est en marche. N’importe qui peut alors contacter Allod sur ce port depuis Internet. Cette page et le reste de votre ordinateur restent fermés.
+reach-router-moves = Si votre fournisseur d’accès change votre adresse, il faudra imprimer un nouveau code de comptoir.
+reach-router-do = Oui, demander à ma box
+reach-router-on = Votre box redirige { $address } vers cet ordinateur.
+reach-router-stop = Arrêter la redirection
+reach-address = Saisir une adresse publique
+reach-address-how = Choisissez ce moyen si un nom ou une adresse IP mène déjà au port { $port } de cet ordinateur, en TCP et en UDP. Si vos clients voient un autre port, ajoutez-le, comme dans boutique.example:4001.
+reach-address-label = Nom ou adresse IP publique
+reach-address-do = Utiliser cette adresse
+reach-address-stop = Ne plus l’utiliser

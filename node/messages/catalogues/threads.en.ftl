@@ -1,0 +1,52 @@
+## Errors.
+
+threads-empty = The message is empty.
+    .try = allod message --help
+threads-too-many = You’ve sent { $peer } { $most } messages today, which is the limit.
+    .try = write again tomorrow
+threads-too-many-wait = { $most } messages are already waiting for { $peer }.
+    .try = write again once they have been delivered
+
+## The history.
+
+log-message = sent a message
+log-message-dropped = didn’t accept a message
+page-kind-thread_message = Messages
+page-label-thread_message-text = Text
+page-label-thread_message-written_at = Written
+page-label-thread_message-direction = Direction
+page-label-thread_message-with = With
+
+## The page.
+
+threads-place = Messages
+threads-lead = To write to a company, open its page. It doesn’t need your email or phone number.
+threads-none = There are no messages yet.
+threads-title = Messages with { $peer }
+threads-text = Your message
+threads-text-how = To have your data shown or removed, make a request instead. Requests have a legal deadline.
+threads-send = Send
+threads-cannot-write = You can’t write to { $peer } while your connection is paused or after it has ended.
+threads-you = You
+threads-received = Received
+threads-waiting = Sent, waiting to be delivered
+threads-delivered = Delivered
+threads-not-delivered = Not delivered
+threads-unconfirmed = May not have been delivered
+threads-beware = Links in messages can’t be clicked. Never send anyone a password or your 24 words.
+threads-older = Older
+threads-awaits = Awaiting your answer
+threads-is-muted = Muted
+threads-settle = No answer needed
+threads-settled = This message no longer awaits an answer.
+threads-mute = Mute { $peer }
+threads-unmute = Unmute { $peer }
+threads-muted = { $peer } is muted, and will read “not delivered”. Leak reports, requests about data and their answers still arrive.
+threads-unmuted = New messages from { $peer } will reach you again.
+threads-wrote = { $peer } sent you a message
+threads-read = Read it
+threads-await = { $count ->
+        [one] One customer is waiting for an answer
+       *[other] { $count } customers are waiting for an answer
+    }
+threads-await-more = More than { $count } customers are waiting for an answer

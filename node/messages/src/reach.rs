@@ -1,0 +1,11 @@
+//! A company's public address, as its owner would type it.
+
+use allod_protocol::model::address::dial_address;
+
+/// The host and port of the first of these multiaddrs.
+#[must_use]
+pub fn place(addresses: &[String]) -> Option<String> {
+    let first = addresses.first()?;
+    let (host, port) = (first.split('/').nth(2)?, dial_address(first)?.port);
+    Some(if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") })
+}

@@ -1,0 +1,127 @@
+//! Screens on which a company lists its recipients, and hands one of them what a customer lends.
+
+use allod_api::{AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson, RemoveRecipient};
+use allod_messages::things::{self, of_fields};
+use maud::{Markup, html};
+
+use super::{back_to, below, open, purpose};
+use crate::{
+    computer::places::for_a_company,
+    framework::{
+        Choice, Field, FormData, PageContext, PageResult, Routes, Select, Tab,
+        ask_form::{self, PURPOSES},
+        bdi, customer_path, late, lent_row, mention_theirs,
+        parts::*,
+    },
+};
+
+const HERE: &str = "/shop/recipients";
+
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, list, add).post("/shop/recipients/remove", remove).get_post(
+        "/customers/{id}/passed",
+        super::to_customer,
+        pass_on,
+    )
+}
+
+async fn list(context: PageContext) -> PageResult {
+    screen(&context, &FormData::default()).await
+}
+
+async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
+    for_a_company(context, "/")?;
+    let all = context.items(ListRecipients::new()).await?;
+    let mut offered = ask_form::offered();
+    offered.retain(|(_, selectors)| selectors.iter().all(|selector| things::is_mine(selector)));
+    context.screen(Tab::Settings, "page-settings-firm-recipients").show(html! {
+        (back("/settings", "page-place-settings"))
+        (heading("page-settings-firm-recipients", "recipients-lead"))
+        (ledger(&all, |one| html! {
+            div.row {
+                h2.name { (bdi(&one.name)) " (" (one.site) ")" }
+                (context.remove_button("/shop/recipients/remove", "name", &one.name, "recipients-remove"))
+            }
+            p { (purpose(&one.purpose)) ". " (mention_theirs(&one.gets)) }
+        }))
+        (context.part_form(HERE, html! {
+            (subheading("recipients-add"))
+            (Field::text("name", "recipients-column-name", sent.one("name")))
+            (Field::text("site", hinted("recipients-column-site", "recipients-site-how"), sent.one("site")))
+            (Select::new("purpose", "page-asking-purpose")
+                .options(PURPOSES.map(|one| (one, purpose(one))))
+                .selected(sent.one("purpose")))
+            (choice_group("recipients-column-gets", html! {
+                @for (name, selectors) in &offered {
+                    @let (id, value) = (format!("gets_{name}"), selectors.join(" "));
+                    (Choice::checkbox("gets", &id, &value)
+                        .checked(sent.all("gets").contains(&value.as_str()))
+                        .label(mention_theirs(selectors)))
+                }
+            }))
+            (submit("recipients-add"))
+        }))
+    })
+}
+
+async fn add(mut context: PageContext, sent: FormData) -> PageResult {
+    let name = sent.one("name");
+    let new = AddRecipient::new(name, sent.one("site"), sent.one("purpose"), sent.words("gets"));
+    let Err(error) = context.try_call(new).await else { return Ok(context.done(HERE, msg!("recipients-added", name))) };
+    context.said = Some(late(context.refusal(&error)?));
+    screen(&context, &sent).await
+}
+
+async fn remove(context: PageContext, sent: FormData) -> PageResult {
+    context.call_or_back(RemoveRecipient::new(sent.one("name")), HERE).await?;
+    Ok(context.done(HERE, msg!("recipients-removed", name = sent.one("name"))))
+}
+
+/// The part of a customer's screen with a button for each recipient that these running loans name.
+pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
+    let live = |loan: &GrantJson| {
+        let is_lent = |selector: &str| loan.selectors.iter().any(|lent| lent == selector);
+        Vec::from_iter(loan.recipients.iter().filter_map(|one| one.clone().only(is_lent)))
+    };
+    let all = RecipientJson::merged(&Vec::from_iter(loans.iter().copied().flat_map(live)));
+    html! {
+        @if !all.is_empty() {
+            section.part #recipients {
+                (subheading("recipients-hand-over"))
+                @for one in &all {
+                    @let (name, site, things) = (&one.name, &one.site, mention_theirs(&one.selectors));
+                    p {
+                        (msg!("recipients-may-get", name, site, things))
+                        @if !one.passed.is_empty() { " " (msg!("recipients-last", day = one.passed_at)) }
+                    }
+                    @let button = value_button("to", name, msg!("recipients-show", name));
+                    (context.actions_form(below(peer, "passed"), button))
+                }
+                (aside(say_about("recipients-show-how", &peer.peer)))
+            }
+        }
+    }
+}
+
+/// The answer to a form is never refreshed, so it is reported once.
+async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let (peer, name) = (open(&context, &id).await?, sent.one("to"));
+    let here = customer_path(&peer.id);
+    let read = context.call_or_back(PassOn::new(&peer.id, name), &here).await?;
+    let fields = Vec::from_iter(read.values.into_iter().map(|one| FieldJson {
+        path: one.path,
+        r#type: one.r#type,
+        value: one.value,
+        ..FieldJson::default()
+    }));
+    context.question(Tab::Customers, &peer.peer).show(html! {
+        (back_to(&peer))
+        div.top data-still { h1 { (msg!("recipients-values", name)) } }
+        dl.record {
+            @for thing in of_fields(&locale(), &things::in_order(&fields)) { (lent_row(&thing.label, &thing.value)) }
+        }
+        @if read.is_cut { (paragraph("page-serve-values-cut")) }
+        p { (msg!("recipients-reported", peer = &peer.peer, name)) }
+        (action_to(&here, html! { span { (say_about("page-back-company", &peer.peer)) } }))
+    })
+}

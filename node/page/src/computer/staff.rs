@@ -1,0 +1,192 @@
+//! The owner's screens for the logins of employees, for opening the page to them, and for who looked.
+
+use allod_api::{
+    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListStaff, OpenStaffPage, RemoveLogin, ShowStaffPage,
+    StaffPageJson, Url,
+};
+use allod_messages::customers::purpose_name;
+use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
+use axum::{
+    extract::State,
+    http::{StatusCode, header::CONTENT_TYPE},
+    response::{IntoResponse, Response},
+    routing,
+};
+use maud::{Markup, html};
+
+use crate::{
+    computer::places::for_a_company,
+    framework::{
+        Choice, Field, FormData, LINES, Page, PageContext, PageResult, Routes, Tab, bdi, customer_path, mention_theirs,
+        parts::*,
+    },
+    pairing::drawn,
+};
+
+const HERE: &str = "/staff";
+const AUDIT: &str = "/audit";
+const CERTIFICATE: &str = "/allod.crt";
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post(HERE, show, add)
+        .post("/staff/remove", remove)
+        .post("/staff/page", open)
+        .post("/staff/page/close", close)
+        .get(AUDIT, audit)
+        .route(CERTIFICATE, routing::get(certificate))
+}
+
+async fn show(context: PageContext) -> PageResult {
+    for_a_company(&context, "/settings")?;
+    let (logins, page) = (context.items(ListStaff::new()).await?, context.call(ShowStaffPage::new()).await?);
+    context.screen(Tab::Settings, "staff-title").show(html! {
+        (back("/settings", "page-place-settings"))
+        (heading("staff-title", "staff-setting-how"))
+        section.part {
+            (subheading("staff-page-title"))
+            (state(&context, &page))
+        }
+        section.part {
+            (subheading("staff-logins"))
+            @if logins.is_empty() { (paragraph("staff-none")) }
+            (ledger(&logins, |login| html! {
+                div.row {
+                    h3 { (name_link(Url::new(AUDIT).with("by", &login.name), &login.name)) }
+                    (context.remove_button("/staff/remove", "name", &login.name, "staff-remove"))
+                }
+                (aside(say(format!("staff-role-{}", login.role))))
+                @if login.off { (link_line("/review", "staff-off")) }
+            }))
+        }
+        (context.part_form(HERE, html! {
+            (subheading("staff-add"))
+            (Field::text("name", "staff-name", ""))
+            (choice_group("staff-role", html! {
+                @for role in Role::ALL.map(Role::as_str) {
+                    @let (title, how) = (say(format!("staff-role-{role}")), say(format!("staff-role-{role}-how")));
+                    (Choice::radio("role", role, role).required(true).titled(title, how))
+                }
+            }))
+            (submit("staff-add"))
+        }))
+    })
+}
+
+/// Says where employees find the page, with the forms that change that.
+fn state(context: &PageContext, page: &StaffPageJson) -> Markup {
+    html! {
+        @match (&page.url, &page.certificate) {
+            (None, _) => {
+                (paragraph("staff-page-closed"))
+                (context.post_button("actions", "", "/staff/page", "staff-page-open"))
+            }
+            (Some(url), _) if page.failing => {
+                (late_line(msg!("staff-failing", url)))
+                (context.post_button("actions", "", "/staff/page", "staff-page-open"))
+            }
+            (Some(url), None) => { (paragraph(msg!("staff-open-proxy", url))) }
+            (Some(url), Some(certificate)) => {
+                (paragraph(msg!("staff-open", url)))
+                div.qr role="img" aria-label=(url) { (drawn(url)) }
+                (paragraph(msg!("staff-certificate", url, until = certificate.until)))
+                pre.code {
+                    @for line in certificate.fingerprint.as_bytes().chunks(16) {
+                        @for pair in line.chunks(2) { (String::from_utf8_lossy(pair)) " " }
+                        "\n"
+                    }
+                }
+                (link_line(CERTIFICATE, "staff-certificate-download"))
+            }
+        }
+        @if page.url.is_some() { (context.post_button("actions", "second", "/staff/page/close", "staff-page-close")) }
+        (context.folded_form("staff-page-other", "/staff/page", "staff-page-open", html! {
+            (Field::text("address", hinted("staff-page-address", "staff-page-address-how"), ""))
+            (Choice::checkbox("proxy", "proxy", "yes").titled("staff-page-proxy", "staff-page-proxy-how"))
+            (Choice::checkbox("sso", "sso", "yes").titled("staff-page-sso", "staff-page-sso-how"))
+        }))
+    }
+}
+
+/// Shows a secret as the answer to its form, so that it is kept nowhere.
+fn once(context: &PageContext, lead: impl Phrase, secret: &str) -> PageResult {
+    context.screen(Tab::Settings, "staff-title").show(html! {
+        div.top data-still { h1 { (say("staff-once")) } (lead_line(lead)) }
+        pre.code #secret { (secret) }
+        (action_to(HERE, "page-go-on"))
+    })
+}
+
+async fn add(context: PageContext, sent: FormData) -> PageResult {
+    let added = context.call_or_back(AddLogin::new(sent.one("name"), sent.one("role")), HERE).await?;
+    once(&context, msg!("staff-added", name = &added.name), &added.password)
+}
+
+async fn remove(context: PageContext, sent: FormData) -> PageResult {
+    let removed = context.call_or_back(RemoveLogin::new(sent.one("name")), HERE).await?;
+    Ok(context.done(HERE, msg!("staff-removed", name = &removed.name)))
+}
+
+async fn open(context: PageContext, sent: FormData) -> PageResult {
+    let request = OpenStaffPage::new().address(sent.some("address"));
+    let request = request.behind_proxy(sent.has("proxy")).single_sign_on(sent.has("sso"));
+    match context.call_or_back(request, HERE).await?.proxy_secret {
+        Some(secret) => once(&context, "staff-proxy-secret", &secret),
+        None => Ok(context.done(HERE, "staff-page-opened")),
+    }
+}
+
+async fn close(context: PageContext) -> PageResult {
+    context.call(CloseStaffPage::new()).await?;
+    Ok(context.done(HERE, "staff-closed"))
+}
+
+/// The certificate that a tablet has to trust. It is no secret, and is needed before anybody signs in.
+async fn certificate(State(page): State<Page>) -> Response {
+    match page.client().call(ShowStaffPage::new()).await.ok().and_then(|page| page.certificate) {
+        Some(certificate) => ([(CONTENT_TYPE, "application/x-x509-ca-cert")], certificate.pem).into_response(),
+        None => StatusCode::NOT_FOUND.into_response(),
+    }
+}
+
+async fn audit(context: PageContext, asked: FormData) -> PageResult {
+    for_a_company(&context, "/settings")?;
+    let (customer, by) = (asked.some("customer"), asked.some("by"));
+    let request = ListAudit::new().customer(customer).by(by).limit(LINES).after(asked.some("after"));
+    let lines = context.call_or_back(request, AUDIT).await?;
+    context.screen(Tab::Settings, "audit-title").show(html! {
+        (back("/settings", "page-place-settings"))
+        (heading("audit-title", "audit-lead"))
+        form.filters role="search" action=(AUDIT) {
+            (Field::text("customer", "audit-column-customer", asked.one("customer")))
+            (Field::text("by", "audit-by", asked.one("by")))
+            (main_button("page-search"))
+        }
+        @if lines.items.is_empty() { (paragraph(context.counted(0, "audit-none"))) }
+        (ledger(&lines.items, line))
+        @if let Some(next) = &lines.next {
+            @let same = Url::new(AUDIT).with_some("customer", customer).with_some("by", by);
+            (link_line(same.with("after", next), "page-more"))
+        }
+    })
+}
+
+fn line(one: &AuditJson) -> Markup {
+    let who = match one.by_kind.known() {
+        Some(ActorKind::Computer) => say("audit-computer"),
+        Some(ActorKind::Key) => say(msg!("audit-key", name = &one.by)),
+        _ => bdi(&one.by),
+    };
+    let title = html! {
+        (link_to(Url::new(AUDIT).with("by", &one.by), who)) " · " (say(format!("audit-deed-{}", one.deed)))
+        @if let (Some(id), Some(name)) = (&one.person, &one.name) { " · " (name_link(customer_path(id), name)) }
+    };
+    html! {
+        (dated_row(title, locale().moment(one.from.0)))
+        p.soft {
+            @if !one.paths.is_empty() { (mention_theirs(&one.paths)) ". " }
+            @if let Some(purpose) = &one.purpose { (bdi(&purpose_name(&locale(), purpose))) ". " }
+            @if one.count > 1 { (msg!("audit-times", count = one.count, last = locale().moment(one.to.0))) }
+        }
+    }
+}

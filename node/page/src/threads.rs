@@ -1,0 +1,189 @@
+//! The screens of messages: all threads, and one thread with the form that writes in it.
+//!
+//! Only a thread's own screen shows a text. It is never a link, and never part of Today or of a notification.
+
+use allod_api::{
+    Items, ListThreads, MessageJson, MutePeer, OptionalWord, PeerJson, SendMessage, SettleThread, ShowThread,
+    ThreadJson, UnmutePeer, Url,
+};
+use allod_client::ClientError;
+use allod_messages::customers::when;
+use allod_protocol::{
+    exchanges::threads::MessageState,
+    step::command::{NodeKind, PeerState},
+};
+use maud::{Markup, html};
+
+use crate::{
+    domain::identity,
+    framework::{
+        FormData, Item, LINES, Locale, PageContext, PageResult, Rank, Reader, Routes, Tab, TextArea, bdi, company_path,
+        company_places, customer_path, go, late, parts::*,
+    },
+};
+
+pub const HERE: &str = "/messages";
+/// Letters of any script fit the engine's limit in bytes.
+const LETTERS_MAX: u16 = 600;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .get(HERE, all)
+        .get_post("/messages/{id}", one, send)
+        .post("/messages/{id}/done", settle)
+        .post("/messages/{id}/mute", mute)
+        .post("/messages/{id}/unmute", unmute)
+}
+
+pub fn path(id: &str) -> String {
+    Url::new(HERE).part(id).as_str().to_owned()
+}
+
+/// The way to the thread from the screen of a company or a customer.
+pub fn button(peer: &PeerJson) -> Markup {
+    second_action_to(path(&peer.id), "threads-place")
+}
+
+/// Returns an item for each thread that awaits the person, or one for all that await a company.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let Items { items, next } = reader.call(ListThreads::new().awaiting(true).limit(LINES)).await?;
+    if locale().for_company {
+        let (count, newest) = (items.len(), items.first().map(|thread| thread.at));
+        let title = if next.is_some() { msg!("threads-await-more", count) } else { msg!("threads-await", count) };
+        let item = |at| Item::new(Rank::Waits, title, HERE, some_of(items.iter().map(name))).cause(at).lasting();
+        return Ok(Vec::from_iter(newest.map(item)));
+    }
+    let item = |thread: &ThreadJson| {
+        let (title, here) = (msg!("threads-wrote", peer = &thread.peer), path(&thread.id));
+        let item = Item::new(Rank::Waits, title, &here, when(&locale(), thread.at)).cause(thread.at).lasting();
+        item.action(&here, "threads-read").actions(reader.button(format!("{here}/done"), "threads-settle"))
+    };
+    Ok(items.iter().map(item).collect())
+}
+
+fn name(thread: &ThreadJson) -> Markup {
+    if thread.self_named { quoted(&thread.peer) } else { bdi(&thread.peer) }
+}
+
+/// The link to the next page of the screen at `path`.
+fn older(path: &str, next: Option<&str>) -> Markup {
+    html! { @if let Some(next) = next { (link_line(Url::new(path).with("after", next), "threads-older")) } }
+}
+
+async fn all(context: PageContext) -> PageResult {
+    let Items { items, next } =
+        context.call(ListThreads::new().limit(LINES).after(context.query.some("after"))).await?;
+    context.screen(Tab::Companies, "threads-place").show(html! {
+        (company_places(HERE))
+        (heading("threads-place", "threads-lead"))
+        @if items.is_empty() {
+            @if context.is_complete() { (paragraph("threads-none")) }
+        } @else {
+            (ledger(&items, |thread| html! {
+                (titled_row(link_to(path(&thread.id), name(thread)), when(&locale(), thread.at)))
+                @if let Some(standing) = thread.standing() { (bold_line(standing)) }
+            }))
+        }
+        (older(HERE, next.as_deref()))
+    })
+}
+
+async fn one(context: PageContext, id: String) -> PageResult {
+    thread(&context, &id, "").await
+}
+
+async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
+    let peer = context.peer(id).await?;
+    Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
+    let page = context.call(ShowThread::new(&peer.id).limit(LINES).after(context.query.some("after"))).await?;
+    let (here, name) = (path(&peer.id), &peer.peer);
+    let above = if context.is_company() { customer_path(&peer.id) } else { company_path(name) };
+    let action = |action: &str, text: Markup| {
+        context.post_button("", "second", format!("{here}/{action}"), html! { span { (text) } })
+    };
+    context.screen(Tab::Companies, "threads-place").bad_request_if(!typed.is_empty()).show(html! {
+        (back(above, bdi(name)))
+        div.top {
+            h1 { (say_about("threads-title", name)) }
+            @if peer.self_named || !context.is_company() { (aside(identity(&peer))) }
+            @if page.muted { (remark(say_about("threads-muted", name))) }
+        }
+        @if peer.state == PeerState::Paired {
+            (context.part_form(&here, html! {
+                (TextArea::new("text", label_with_hint("threads-text", "how"), typed).rows(3).max_length(LETTERS_MAX))
+                (submit("threads-send"))
+            }))
+        } @else {
+            (paragraph(say_about("threads-cannot-write", name)))
+        }
+        div.actions {
+            @if page.awaits_answer { (action("done", say("threads-settle"))) }
+            @if page.muted {
+                (action("unmute", say_about("threads-unmute", name)))
+            } @else {
+                (action("mute", say_about("threads-mute", name)))
+            }
+        }
+        section.part #messages aria-live="polite" {
+            @if page.items.is_empty() {
+                (paragraph("threads-none"))
+            } @else {
+                ul.happened { @for message in &page.items { (line(name, message)) } }
+                (footnote("threads-beware"))
+            }
+            (older(&here, page.next.as_deref()))
+        }
+    })
+}
+
+fn line(peer: &str, message: &MessageJson) -> Markup {
+    let is_theirs = message.state == MessageState::Received;
+    let lines = message.text.lines().filter(|line| !line.trim().is_empty());
+    let text = html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
+    html! {
+        li {
+            (when(&locale(), message.at))
+            div {
+                @if is_theirs {
+                    (bold_line(bdi(peer)))
+                    p { q { (text) } }
+                } @else {
+                    p {
+                        (bold("threads-you")) " · "
+                        span.late[message.state == MessageState::NotDelivered] { (say(message.standing())) }
+                    }
+                    p.yours { (text) }
+                }
+            }
+        }
+    }
+}
+
+async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResult {
+    let text = sent.one("text").replace('\r', "");
+    match context.try_call(SendMessage::new(&id, &text)).await {
+        Ok(message) if message.state == MessageState::NotDelivered => {
+            Ok(context.tell(path(&id), failed(message.standing())))
+        }
+        Ok(message) => Ok(context.tell(path(&id), message.standing())),
+        Err(error) => {
+            context.said = Some(late(context.refusal(&error)?));
+            thread(&context, &id, &text).await
+        }
+    }
+}
+
+async fn settle(context: PageContext, id: String) -> PageResult {
+    context.call(SettleThread::new(&id)).await?;
+    Ok(context.done(if context.is_company() { HERE } else { "/" }, "threads-settled"))
+}
+
+async fn mute(context: PageContext, id: String) -> PageResult {
+    context.call(MutePeer::new(&id)).await?;
+    Ok(go(path(&id)))
+}
+
+async fn unmute(context: PageContext, id: String) -> PageResult {
+    context.call(UnmutePeer::new(&id)).await?;
+    Ok(context.done(path(&id), say_about("threads-unmuted", &context.peer(&id).await?.peer)))
+}

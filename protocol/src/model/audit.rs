@@ -1,0 +1,108 @@
+//! Who acts for a company, and the lines that say what they did with a customer's data.
+
+use serde::{Deserialize, Serialize};
+
+use crate::model::{
+    id::{RelationshipId, id},
+    purpose::Purpose,
+    time::Timestamp,
+    words::words,
+};
+
+id!(
+    /// One login of an employee. A name that is added again gets another.
+    LoginId, "e-");
+
+words! {
+    /// How somebody reached the node.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum ActorKind {
+        /// By the control socket or the page on the node's own computer, which have no logins.
+        #[default]
+        Computer = "computer",
+        Login = "login",
+        Key = "key",
+    }
+}
+
+words! {
+    /// What was done.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum Deed {
+        /// An employee opened the customer's screen, which shows the company's own records.
+        Opened = "opened",
+        /// Lent values or the customer's messages were read, or a use of values was reported.
+        Read = "read",
+        Downloaded = "downloaded",
+        /// A rights request was answered, or a system gave its part of the answer.
+        Answered = "answered",
+        /// An export or a backup was made. It concerns no single customer.
+        Exported = "exported",
+        /// Lent values were handed to a recipient that their loan names.
+        Passed = "passed",
+        /// A message was sent to the customer.
+        Wrote = "wrote",
+    }
+}
+
+/// Who gives a command. The default is the node's own computer.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Actor {
+    pub kind: ActorKind,
+    pub id: [u8; 16],
+    pub name: String,
+}
+
+impl Actor {
+    /// An employee. The engine looks the name up, and refuses the command if the login is gone.
+    #[must_use]
+    pub fn login(id: LoginId) -> Self {
+        Self { kind: ActorKind::Login, id: id.into(), name: String::new() }
+    }
+
+    /// The id of its login, if it is an employee.
+    #[must_use]
+    pub fn login_id(&self) -> Option<LoginId> {
+        (self.kind == ActorKind::Login).then(|| self.id.into())
+    }
+
+    /// The name under which its lines are listed.
+    #[must_use]
+    pub fn listed_name(&self) -> &str {
+        if self.kind == ActorKind::Computer { self.kind.as_str() } else { &self.name }
+    }
+}
+
+/// Deeds of one sort, by one actor and about one customer. It holds no value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Line {
+    pub deed: Deed,
+    pub from: Timestamp,
+    pub to: Timestamp,
+    pub count: u64,
+    /// It is absent if none was named, or if the line stands for several.
+    pub purpose: Option<Purpose>,
+    /// The first of the paths that were read.
+    pub paths: Vec<String>,
+}
+
+/// A line as it is listed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LineView {
+    /// Its place in an order that all shards share, with the newest first.
+    pub cursor: String,
+    pub actor: Actor,
+    /// The customer's id and name.
+    pub customer: Option<(RelationshipId, String)>,
+    pub line: Line,
+}
+
+/// What one step has for the audit.
+#[derive(Debug, Default)]
+pub(crate) struct Noted {
+    /// It is set only while a company's node runs a command.
+    pub actor: Option<Actor>,
+    pub lines: Vec<(RelationshipId, Line)>,
+    /// The customers whose earlier lines are to go.
+    pub erased: Vec<RelationshipId>,
+}

@@ -1,0 +1,219 @@
+//! The logins of a company's employees, and the secret by which its proxy may name one.
+//!
+//! No password reaches the engine, and none is a key to anything: a login works only while the vault is open.
+
+use std::fmt;
+
+use allod_crypto::{ct_eq, sha256};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{audit::LoginId, codec::Coded, limits::NAME_MAX_BYTES, refusal::Refusal, time::Timestamp, words::words},
+    peer::{about, unreviewed::Unreviewed},
+    step::{
+        shared::{self, Sort, UNREADABLE},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+};
+
+/// Most logins of one company. Signing in reads them all.
+const LOGINS_MAX: usize = 256;
+
+words! {
+    /// What an employee may do. Each role may do all that those before it may.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    pub enum Role {
+        View = "view",
+        Serve = "serve",
+        Owner = "owner",
+    }
+}
+
+/// A password's Argon2id hash, with its salt.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PasswordHash {
+    pub salt: [u8; 32],
+    pub hash: [u8; 32],
+}
+
+impl fmt::Debug for PasswordHash {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("PasswordHash(..)")
+    }
+}
+
+/// One employee's login.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Login {
+    pub id: LoginId,
+    pub name: String,
+    pub role: Role,
+    pub since: Timestamp,
+    pub password: PasswordHash,
+}
+
+impl Coded for Login {}
+
+impl Login {
+    /// All logins, by name.
+    pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut all = tx.rows::<Self>(&Key::table(Table::Logins))?;
+        all.sort_by_cached_key(|login| login.name.to_lowercase());
+        Ok(all)
+    }
+
+    /// The login of this id, unless it was removed or waits for the review after a restore.
+    pub(crate) fn working(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
+        let is_off = Unreviewed::of(tx)?.has(id);
+        Ok(tx.get::<Self>(&Key::login(id.into()))?.filter(|_| !is_off).ok_or(Refusal::LoginRefused {})?)
+    }
+
+    /// The logins of this name, in any capitals. There are two only if two shards added it at once.
+    fn named(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
+        about::require_company(tx)?;
+        let name = name.trim().to_lowercase();
+        Ok(Self::all(tx)?.into_iter().filter(|login| login.name.to_lowercase() == name).collect())
+    }
+}
+
+/// All shards of a company have the same logins.
+pub(crate) const SHARED: Sort = Sort {
+    word: "login",
+    rank: 21,
+    ids: |tx| Ok(Login::all(tx)?.iter().map(|login| login.id.long()).collect()),
+    read: |tx, id| {
+        let login = LoginId::whole(id).map(|id| tx.get::<Login>(&Key::login(id.into()))).transpose()?.flatten();
+        Ok(login.map(|login| login.encode()))
+    },
+    adopt: |tx, id, bytes| {
+        let key = Key::login(LoginId::whole(id).ok_or(UNREADABLE)?.into());
+        match bytes.map(shared::decode::<Login>).transpose()? {
+            Some(login) => tx.put(&key, &login),
+            None => tx.delete(&key),
+        }
+        Ok(())
+    },
+};
+
+/// Lists the logins by name, each after whether it waits for the review after a restore.
+#[derive(Debug)]
+pub struct ListLogins;
+
+impl Task for ListLogins {
+    type Output = Vec<(bool, Login)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        about::require_company(tx)?;
+        let unreviewed = Unreviewed::of(tx)?;
+        Ok(Login::all(tx)?.into_iter().map(|login| (unreviewed.has(login.id), login)).collect())
+    }
+}
+
+/// Adds a login.
+#[derive(Debug)]
+pub struct AddLogin {
+    pub name: String,
+    pub role: Role,
+    pub password: PasswordHash,
+}
+
+impl Task for AddLogin {
+    type Output = Login;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
+        let name = self.name.trim().to_owned();
+        // A name may be an email address, which is how single sign-on knows people.
+        let is_plain = |letter: char| letter.is_alphanumeric() || " .-_@+'’".contains(letter);
+        if name.len() > NAME_MAX_BYTES || !name.starts_with(char::is_alphanumeric) || !name.chars().all(is_plain) {
+            return Err(Refusal::BadLoginName { most: NAME_MAX_BYTES as u64 }.into());
+        }
+        if !Login::named(tx, &name)?.is_empty() {
+            return Err(Refusal::LoginExists { name }.into());
+        }
+        if tx.count_up_to(&Key::table(Table::Logins), LOGINS_MAX)? == LOGINS_MAX {
+            return Err(Refusal::TooManyLogins { most: LOGINS_MAX as u64 }.into());
+        }
+        let login =
+            Login { id: LoginId::random(tx.rng), name, role: self.role, since: tx.wall(), password: self.password };
+        tx.put(&Key::login(login.id.into()), &login);
+        SHARED.changed(tx, &login.id.long());
+        Ok(login)
+    }
+}
+
+/// Removes the login of this name. Its lines stay in the audit.
+#[derive(Debug)]
+pub struct RemoveLogin(pub String);
+
+impl Task for RemoveLogin {
+    type Output = Login;
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
+        let mut named = Login::named(tx, &self.0)?;
+        for login in &named {
+            tx.delete(&Key::login(login.id.into()));
+            SHARED.changed(tx, &login.id.long());
+        }
+        Ok(named.pop().ok_or_else(|| Refusal::NoLogin { name: self.0.chars().take(NAME_MAX_BYTES).collect() })?)
+    }
+}
+
+/// Finds the working login of this name. With a proxy's secret, it finds none unless that is the right one.
+#[derive(Debug)]
+pub struct FindLogin {
+    pub name: String,
+    pub proxy: Option<ProxySecret>,
+}
+
+impl Task for FindLogin {
+    type Output = Option<Login>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Login>> {
+        if let Some(shown) = self.proxy
+            && !tx.get::<ProxySecret>(&ProxySecret::key())?.is_some_and(|known| ct_eq(&known.0, &shown.0))
+        {
+            return Ok(None);
+        }
+        let unreviewed = Unreviewed::of(tx)?;
+        Ok(Login::named(tx, &self.name)?.into_iter().find(|login| !unreviewed.has(login.id)))
+    }
+}
+
+/// The SHA-256 of the secret of this shard's proxy. Secrets are 256 random bits, so a slow hash would add nothing.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct ProxySecret([u8; 32]);
+
+impl Coded for ProxySecret {}
+
+impl ProxySecret {
+    #[must_use]
+    pub fn of(secret: &[u8]) -> Self {
+        Self(sha256(&[b"allod/proxy-secret/1", secret]))
+    }
+
+    pub(crate) fn key() -> Key {
+        Key::meta("proxy")
+    }
+}
+
+/// Replaces the proxy's secret, or removes it.
+#[derive(Debug)]
+pub struct SetProxySecret(pub Option<ProxySecret>);
+
+impl Task for SetProxySecret {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        about::require_company(tx)?;
+        match self.0 {
+            Some(secret) => tx.put(&ProxySecret::key(), &secret),
+            None => tx.delete(&ProxySecret::key()),
+        }
+        Ok(())
+    }
+}
