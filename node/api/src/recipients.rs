@@ -44,7 +44,9 @@ json_structs! {
     /// Somebody else who gets a part of a loan. Name and site are the holder's word.
     #[derive(Clone)]
     pub struct RecipientJson from recipient: Recipient {
-        name: String,
+        /// It is the site if the holder chose a name without any letter, which could be invisible.
+        name: String = if recipient.name.contains(char::is_alphanumeric) { &recipient.name } else { &recipient.site }
+            .clone(),
         site: String,
         selectors: Vec<String>,
         /// What the holder says it has handed over.
@@ -83,5 +85,16 @@ impl RecipientJson {
     #[must_use]
     pub fn unreported(&self) -> Vec<String> {
         self.selectors.iter().filter(|selector| !self.passed.contains(selector)).cloned().collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_recipient_with_an_invisible_name_is_shown_by_its_site() {
+        let shown = |name: &str| RecipientJson::from(Recipient::new(name.into(), "a.example".into(), Vec::new())).name;
+        assert_eq!([shown("DPD"), shown("\u{200b}\u{202e}")], ["DPD", "a.example"]);
     }
 }

@@ -189,11 +189,13 @@ fn row(one: &DocumentJson) -> Row {
     };
     row! {
         "documents-label-id" => short_id(&one.document),
-        "documents-label-date" => Some(day("date")).filter(|day| !day.is_empty()).or_else(|| Some(locale().local_date(time(&one.received)?)?.to_string())),
+        "documents-label-date" => Some(day("date")).filter(|day| !day.is_empty())
+            .or_else(|| Some(locale().local_date(time(&one.received)?)?.to_string())),
         "documents-label-what" => name,
         "documents-label-amount" => one.amount.as_deref().map(|amount| marked("amount", money(amount))),
         "documents-label-payable" => one.left.as_deref().filter(|_| has_rest).map(|left| marked("left", money(left))),
-        "documents-label-warning" => [Worded::new(one, locale()).short_warnings(), remark].iter().filter(|it| !it.is_empty()).join(", "),
+        "documents-label-warning" => [Worded::new(one, locale()).short_warnings(), remark]
+            .iter().filter(|it| !it.is_empty()).join(", "),
         "documents-label-due" => (one.state == BillState::Due).then(|| day("due")),
         "documents-label-paid" => paid,
     }
@@ -221,7 +223,8 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
         "documents-label-warning" => sentences(one.warning_ids().collect()),
         "documents-label-state" => sentences(standing.collect()),
         "documents-label-date" => one.shown("date"),
-        "documents-label-due" => one.shown("due").filter(|_| one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0]),
+        "documents-label-due" => one.shown("due")
+            .filter(|_| one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0]),
         "documents-label-author" => one.shown("author"),
         "documents-label-reference" => one.shown("reference"),
         "documents-label-iban" => one.shown("iban"),

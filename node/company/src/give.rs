@@ -55,7 +55,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
     Ok(api.run(command::Give { peer, items, purpose: read_purpose(PURPOSE)? }).await?.1)
 }
 
-/// Keeps two calls with one number from both finding it free. A call waits for its customer, so there are several locks.
+/// Keeps two calls with one number from both finding it free. Calls wait for customers, so there are several locks.
 #[derive(Default)]
 struct Numbering([tokio::sync::Mutex<()>; 32]);
 

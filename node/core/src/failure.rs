@@ -273,7 +273,8 @@ allod_protocol::refusals! {
     /// A company's file holds records that a loan would pass on.
     ImportWouldLeave { } = "node-import-would-leave", Invalid;
     /// A file would replace `changed` of the `known` values of a field, such as `now` by `then`.
-    ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text } = "node-import-contradicts", Conflict;
+    ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text }
+        = "node-import-contradicts", Conflict;
     /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and `file` may be empty.
     FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
     /// The system would not start or confine the process that reads files.

@@ -31,12 +31,14 @@ pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
 }
 
 /// A part's media type in lower case, such as `application/pdf`.
+#[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a phone reads no mail"))]
 pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
     let named = part.content_type().map(|of| format!("{}/{}", of.ctype(), of.subtype().unwrap_or_default()));
     named.unwrap_or_else(|| "text/plain".to_owned()).to_ascii_lowercase()
 }
 
 /// The bytes of a part as they were attached. The parser would convert a text to UTF-8, and so change an XML invoice.
+#[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a phone reads no mail"))]
 pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
     if let (PartType::Binary(bytes) | PartType::InlineBinary(bytes), false) = (&part.body, part.is_encoding_problem) {
         return Some(bytes.to_vec());

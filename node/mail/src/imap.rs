@@ -142,7 +142,7 @@ impl Imap {
             exists = line.to_ascii_uppercase().strip_suffix(b" EXISTS").and_then(number).unwrap_or(exists);
         };
         self.0.ask(&format!("EXAMINE {}", quoted(folder)), RESPONSE_MAX_BYTES, note).await?;
-        // A server that leaves out UIDVALIDITY costs only a second look at mails, since each is also known by its digest.
+        // A server without UIDVALIDITY costs only a second look at mails, since each is also known by its digest.
         Ok(Examined { uid_validity: uid_validity.unwrap_or_default(), uid_next, exists })
     }
 

@@ -114,8 +114,8 @@ mod tests {
 
     /// A key and a certificate that signs itself and is marked as an authority, as Proton Bridge makes them.
     fn bridge() -> Option<(String, String)> {
-        let words = "req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 -keyout - \
-            -addext basicConstraints=critical,CA:TRUE -addext subjectAltName=IP:127.0.0.1";
+        let words = "req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 \
+            -keyout - -addext basicConstraints=critical,CA:TRUE -addext subjectAltName=IP:127.0.0.1";
         let made = std::process::Command::new("openssl").args(words.split_whitespace()).output().ok()?;
         let mut key = String::from_utf8(made.stdout).ok()?;
         let certificate = key.split_off(key.find("-----BEGIN CERTIFICATE")?);

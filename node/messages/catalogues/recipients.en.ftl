@@ -8,6 +8,7 @@ recipients-clause = Don’t pass it on, except to { $names }.
 recipients-gave = { $peer } gave { $things } to { $name } on { $day }.
 recipients-unreported = You allowed { $peer } to give { $things } to { $name }. No handover of this has been reported.
 recipients-beyond = Taking back does not reach { $name } ({ $site }). You can ask it yourself to delete what it has.
+recipients-may-have = { $names } may have it, because you allowed a company to pass it on.
 recipients-write = Write to { $name }
 recipients-to-tell = { $name } ({ $site }) got { $things } from you on { $day }. Tell it about this request: Allod doesn’t.
 page-happened-passed = { $peer } gave { $things } to { $names }.

@@ -8,6 +8,7 @@ recipients-clause = Ne les transmettez à personne, sauf à { $names }.
 recipients-gave = { $peer } a transmis { $things } à { $name } le { $day }.
 recipients-unreported = Vous avez permis à { $peer } de transmettre { $things } à { $name }. Aucune transmission n’en a été signalée.
 recipients-beyond = Une reprise n’atteint pas { $name } ({ $site }). Vous pouvez lui demander vous-même de supprimer vos informations.
+recipients-may-have = Vous avez permis à une entreprise de transmettre cette information à { $names }.
 recipients-write = Écrire à { $name }
 recipients-to-tell = Vous avez transmis { $things } à { $name } ({ $site }) le { $day }. Informez ce destinataire de la demande : Allod ne le fait pas.
 page-happened-passed = { $peer } a transmis { $things } à { $names }.

@@ -163,7 +163,10 @@ impl Request {
     pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
         if !self.is_ours && self.body.right == Right::Erase && matches!(step.step, Step::Done | Step::Partly) {
             crate::sharing::downloads::erased(tx, self.relationship)?;
-            crate::sharing::audit::erase(tx, self.relationship)?;
+            // The erasure of one field must not wipe out who looked at the others.
+            if self.body.paths.is_empty() {
+                crate::sharing::audit::erase(tx, self.relationship)?;
+            }
         }
         if !self.is_ours && !matches!(step.step, Step::Received | Step::Withdrawn) {
             crate::sharing::audit::note_deed(tx, self.relationship, crate::model::audit::Deed::Answered);

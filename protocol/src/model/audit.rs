@@ -42,6 +42,10 @@ words! {
         Passed = "passed",
         /// A message was sent to the customer.
         Wrote = "wrote",
+        /// The customer's number was set or removed, which decides whose the company's records are.
+        Numbered = "numbered",
+        /// Lent values were searched. It concerns no single customer.
+        Searched = "searched",
     }
 }
 

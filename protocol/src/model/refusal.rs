@@ -169,6 +169,7 @@ refusals! {
     TooManyKeys { most: Number } = "keys-too-many", Conflict;
     /// The name or the password is wrong, or the login was removed or is turned off.
     LoginRefused { } = "staff-refused", Unauthorized;
+    OwnerRenumbers { } = "staff-owner-renumbers", Forbidden;
     NoLogin { name: Text } = "staff-unknown", NotFound;
     LoginExists { name: Text } = "staff-exists", AlreadyExists;
     BadLoginName { most: Number } = "staff-bad-name", Usage;

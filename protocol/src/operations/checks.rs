@@ -3,7 +3,7 @@
 //! A result is a record of the kind `check` that the company wrote about that customer. Nothing that the customer
 //! lends, gives or corrects counts as one.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, time::Duration};
 
 use crate::{
     exchanges::rights::{Request, Right},
@@ -12,7 +12,7 @@ use crate::{
         path::{Kind, RecordPath},
         refusal::Refusal,
         time::Timestamp,
-        value::{Date, Scalar, Value},
+        value::{Date, Moment, Scalar, Value},
     },
     peer::{about, case::Case, relationship::Relationship},
     record::{self, RecordRow},
@@ -68,7 +68,12 @@ impl Check {
 pub(crate) fn require_whole(tx: &Tx<'_>, record: &RecordPath, items: &[SetItem]) -> StepResult<()> {
     // A new result must not borrow the day or the method of an earlier one.
     let is_stated = |name: &&str| items.iter().any(|item| item.path.field.as_str() == *name);
-    let is_whole = record::row_of(tx, record)?.as_ref().and_then(Check::of).is_some();
+    // A result of a future day would outrank all real ones. Some time zones are a day ahead.
+    let latest = tx.wall().after(Duration::from_secs(86_400)).as_millis();
+    let has_begun = |day: Date| {
+        Moment::parse(&format!("{day}T00:00:00Z")).is_some_and(|at| i128::from(at.as_micros() / 1_000) <= latest.into())
+    };
+    let is_whole = record::row_of(tx, record)?.as_ref().and_then(Check::of).is_some_and(|check| has_begun(check.on));
     if is_whole && ["over_18", "how", "on"].iter().all(is_stated) { Ok(()) } else { Err(Refusal::BadCheck {}.into()) }
 }
 

@@ -5,6 +5,7 @@
 
 use crate::{
     model::{
+        audit::Deed,
         id::RelationshipId,
         path::{FieldName, RecordPath},
         refusal::Refusal,
@@ -16,7 +17,7 @@ use crate::{
         relationship::Relationship,
     },
     record::{self, RecordRow},
-    sharing::{feed::Head, reassign},
+    sharing::{audit, feed::Head, reassign, staff},
     step::{
         command::{PeerState, Whose},
         store::{StoreFault, StoreResult},
@@ -105,6 +106,13 @@ impl Task for Renumber {
             Label::Customer(customer) => SetCustomer { peer, customer }.run(tx)?,
         };
         let now = Chosen::of(tx, id)?;
+        if before != now.clone().number() {
+            // Otherwise an employee could move one customer's records to another.
+            if before.is_some() && !staff::is_owner_acting(tx)? {
+                return Err(Refusal::OwnerRenumbers {}.into());
+            }
+            audit::note_deed(tx, id, Deed::Numbered);
+        }
         let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;
         if let Some(lost) = before.as_deref().filter(|_| is_lost) {
             unlink(tx, id, lost)?;

@@ -168,6 +168,17 @@ impl Plan {
     }
 
     fn erase_own(&mut self, own: Vec<Holding>, paths: &[String], keep: &[String]) {
+        // Checks go all together or not at all. Otherwise a customer could have a later "no" erased, and keep a "yes".
+        let (checks, own): (Vec<_>, Vec<_>) = own.into_iter().partition(|one| one.record.kind.as_str() == CHECK);
+        let touches = |paths: &[String]| checks.iter().any(|one| is_touched(one, paths));
+        if paths.is_empty() || touches(paths) {
+            let stays = touches(keep);
+            for one in checks {
+                let list = if stays { &mut self.outcome.kept } else { &mut self.outcome.done };
+                count(list, &one.record.kind, false, one.names());
+                self.erase.extend((!stays).then_some((one.record, None)));
+            }
+        }
         for one in own {
             let fields = one.fields.len();
             if let Some(one) = self.choose(one, false, paths, keep) {
@@ -179,9 +190,7 @@ impl Plan {
 
     /// A quote request or a choice can only go whole. It does if the request touches it and nothing of it is kept.
     fn erase_whole(&mut self, thing: Personal, one: Holding, paths: &[String], keep: &[String]) {
-        let (kind, id) = (one.record.kind.as_str(), one.record.id.as_str());
-        let touches =
-            |paths: &[String]| one.names().any(|field| paths.iter().any(|path| names(path, kind, id, field.as_str())));
+        let touches = |paths: &[String]| is_touched(&one, paths);
         if paths.is_empty() || touches(paths) {
             let list = if touches(keep) { &mut self.outcome.kept } else { &mut self.outcome.done };
             count(list, &one.record.kind, false, one.names());
@@ -261,6 +270,12 @@ impl Plan {
         }
         Ok(Outcome { parts: Parcel::pack(tx, request, parts), ..self.outcome })
     }
+}
+
+/// Whether one of the paths names any field of this record.
+fn is_touched(one: &Holding, paths: &[String]) -> bool {
+    let (kind, id) = (one.record.kind.as_str(), one.record.id.as_str());
+    one.names().any(|field| paths.iter().any(|path| names(path, kind, id, field.as_str())))
 }
 
 /// Shows what the answer `done` would do. There is no plan for a request that is ours or is over.

@@ -175,7 +175,7 @@ impl Audit {
             self.waiting.retain(|(person, _), _| *person != erased);
         }
         let Some(actor) = noted.actor.filter(|_| !noted.lines.is_empty()) else { return Ok(()) };
-        let only_looked = noted.lines.iter().all(|(_, line)| line.deed == Deed::Read);
+        let only_looked = noted.lines.iter().all(|(_, line)| matches!(line.deed, Deed::Read | Deed::Searched));
         let is_urgent = actor.kind == ActorKind::Login || !only_looked;
         for (person, line) in noted.lines {
             let new = || Row { actor: actor.clone(), lines: Vec::new() };
@@ -265,6 +265,19 @@ impl Task for Exported {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         note_deed(tx, NOBODY, Deed::Exported);
+        Ok(())
+    }
+}
+
+/// Records that its caller searches what is lent for a purpose. Even the number of matches tells something.
+#[derive(Debug)]
+pub struct Searched(pub Purpose);
+
+impl Task for Searched {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        note::<String>(tx, NOBODY, Deed::Searched, Some(&self.0), []);
         Ok(())
     }
 }

@@ -13,7 +13,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, budget},
+    peer::{about, budget, petname::is_unseen},
     step::{
         command::Recipient,
         shared::{self, Sort},
@@ -176,7 +176,7 @@ impl Task for OurRecipients {
 }
 
 fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
-    if !is_recipient_name(&new.name) {
+    if !is_recipient_name(&new.name) || !new.name.contains(char::is_alphanumeric) || new.name.contains(is_unseen) {
         return Err(Refusal::BadRecipientName { most: NAME_MAX_BYTES as u64 }.into());
     }
     if !is_host(&new.site) || !new.site.contains('.') || new.site.split('.').any(str::is_empty) {

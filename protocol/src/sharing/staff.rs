@@ -8,7 +8,14 @@ use allod_crypto::{ct_eq, sha256};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{audit::LoginId, codec::Coded, limits::NAME_MAX_BYTES, refusal::Refusal, time::Timestamp, words::words},
+    model::{
+        audit::{Actor, LoginId},
+        codec::Coded,
+        limits::NAME_MAX_BYTES,
+        refusal::Refusal,
+        time::Timestamp,
+        words::words,
+    },
     peer::{about, unreviewed::Unreviewed},
     step::{
         shared::{self, Sort, UNREADABLE},
@@ -77,6 +84,12 @@ impl Login {
         let name = name.trim().to_lowercase();
         Ok(Self::all(tx)?.into_iter().filter(|login| login.name.to_lowercase() == name).collect())
     }
+}
+
+/// Whether this step's command comes from anybody but an employee whose role is below the owner's.
+pub(crate) fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
+    let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else { return Ok(true) };
+    Ok(Login::working(tx, id)?.role == Role::Owner)
 }
 
 /// All shards of a company have the same logins.

@@ -171,6 +171,18 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         ["/values?", "/ask\"", "\"/settings\"", "/lock?"].map(|control| body.contains(control))
     });
     assert_eq!(offered, [[true, false, false, false], [true, true, false, false], [true, true, true, false]]);
+    let numbered = |tablet: &mut Tablet, number: &str| {
+        tablet.send("POST", &format!("{screen}/number"), &format!("number={number}&same=yes"));
+        text(&shop.does("peers show Ana")["customer"])
+    };
+    assert_eq!([numbered(&mut serving, "1"), numbered(&mut serving, "2"), numbered(&mut owner, "3")], ["1", "1", "3"]);
+    assert!(audit(&shop, "--by Sam").contains(&"Sam numbered Ana".to_owned()));
+    assert!(looking.get("/customers?purpose=delivery&skip=9&q=canary").body.contains("No customers match"));
+    assert!(audit(&shop, "--by Vic").contains(&"Vic searched -".to_owned()));
+    let request = asks(&ana, &shop, "erase contact/me/fax");
+    shop.does(&format!("rights answer {request} done --yes"));
+    assert!(audit(&shop, "--by Sam").contains(&"Sam numbered Ana".to_owned()));
+
     let foreign = Tablet { headers: "Sec-Fetch-Site: same-site\r\n".into(), ..owner.clone() };
     for mut tablet in [foreign, Tablet { token: serving.token.clone(), ..owner.clone() }] {
         assert_eq!(tablet.send("POST", "/staff/remove", "name=Vic").status, 403);

@@ -14,6 +14,7 @@ use allod_app::{
 use allod_protocol::{
     model::{id::RelationshipId, purpose::Purpose},
     sharing::{
+        audit,
         feed::RecentActivity,
         systems::{System, WaitingPurges},
     },
@@ -44,11 +45,17 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
     let Page { limit, after } = page(request.limit, request.after.clone())?;
     let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
     let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
-    if others.is_empty() {
-        own_table(&api, &wanted, skipped, limit).await
-    } else {
-        whole_table(&api, &others, &request, &wanted, at, skipped, limit).await
+    let searched = wanted.purpose.clone().filter(|_| !wanted.words.is_empty());
+    if let Some(purpose) = searched.clone() {
+        api.run(audit::Searched(purpose)).await?;
     }
+    let table = if others.is_empty() {
+        own_table(&api, &wanted, skipped, limit).await?
+    } else {
+        whole_table(&api, &others, &request, &wanted, at, skipped, limit).await?
+    };
+    // A page beyond the last row would confirm a lent value without a use that its lender hears of.
+    Ok(if searched.is_some() && table.items.is_empty() { CustomerTableJson { found: 0, ..table } } else { table })
 }
 
 async fn own_table(api: &Api, wanted: &CustomerFilter, skipped: usize, limit: usize) -> Reply<CustomerTableJson> {

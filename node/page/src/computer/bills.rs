@@ -169,7 +169,8 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
         div.top {
             h1 { (one.heading()) }
             @if let Some(left) = one.shown("left").filter(|_| one.has_other_rest()) {
-                p.lead { (msg!("documents-left-of", left = bold(bdi(&left)), amount = one.shown("amount").unwrap_or_default())) }
+                @let amount = one.shown("amount").unwrap_or_default();
+                p.lead { (msg!("documents-left-of", left = bold(bdi(&left)), amount = amount)) }
             } @else if let Some(amount) = one.shown("amount") {
                 p.lead { b.yours { (bdi(&amount)) } }
             }
@@ -182,7 +183,8 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
         (debt::history(context, one))
         div.beside { section.part {
             dl.record {
-                @for name in ["payable", "vat", "date", "due", "author", "reference", "iban"].into_iter().filter(is_shown) {
+                @let names = ["payable", "vat", "date", "due", "author", "reference", "iban"];
+                @for name in names.into_iter().filter(is_shown) {
                     @if let Some(value) = one.shown(name) { (row(name, bdi(&value))) }
                 }
                 @if let Some(company) = &one.company {
@@ -252,7 +254,8 @@ fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
                 @if is_guess {
                     button.second name="payment" value=[&one.paid_by] { (say("documents-is-payment")) }
                     (value_button("undo", "true", "documents-is-not-payment"))
-                } @else if one.state == BillState::Paid && (one.marked_paid || one.is_settled() || one.payable.is_some()) {
+                } @else if one.state == BillState::Paid
+                    && (one.marked_paid || one.is_settled() || one.payable.is_some()) {
                     (value_button("undo", "true", "documents-mark-unpaid"))
                 }
             }
@@ -378,8 +381,9 @@ pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, Pa
         return Ok(Markup::default());
     }
     let one = context.call_if_any(ShowDocument::new(id_of(record))).await?;
+    let one = one.filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty());
     Ok(html! {
-        @if let Some(one) = one.filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty()) {
+        @if let Some(one) = one {
             @let locale = locale();
             @let one = Worded::new(&one, &locale);
             p { (one.line()) (link_to(one.path(), "documents-look")) }

@@ -196,7 +196,8 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let mut all = listed(context, ListCompanies::new().has(what)).await?;
     all.sort_by_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
-    let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
+    let lent = Lent::all(context).await?;
+    let (mut others, recipients) = (lent.having(|it| answers(it, what)), lent.recipients(|it| answers(it, what)));
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
     let names = all_of(others.iter().map(|other| company(&other.peer)));
@@ -204,7 +205,8 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let (shown, count) = (context.paged(&all), all.partition_point(is_sure));
     let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
     let name = in_sentence(if is_path(what) { what } else { thing(what) });
-    let (id, count) = if count == 0 { ("page-having-maybe-title", all.len()) } else { ("page-having-title", count) };
+    let possible = all.len() + recipients.len();
+    let (id, count) = if count == 0 { ("page-having-maybe-title", possible) } else { ("page-having-title", count) };
     let title = say_text(msg!(id, count, thing = name));
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
@@ -218,6 +220,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
         }
         @if !sure.is_empty() { section.part { (subheading("page-having-sure")) (company_list(sure, &[])) } }
         @if !others.is_empty() { p { (msg!("page-having-others", names)) } }
+        @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = all_names(recipients))) } }
         @if !maybe.is_empty() {
             section.part {
                 (subheading("page-having-maybe"))

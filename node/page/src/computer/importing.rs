@@ -438,7 +438,8 @@ fn outcome_section(context: &PageContext, place: usize, outcome: &Outcome) -> Ma
                 Err(why) if outcome.waits() => { p { (why) } (action_to(table::path(place), "page-table-answer")) }
                 Err(why) if outcome.contradicting.is_some() => {
                     p { (why) }
-                    (context.actions_form(format!("/import/replace/{place}"), value_button("file", &outcome.name, "page-import-replace")))
+                    @let replace = value_button("file", &outcome.name, "page-import-replace");
+                    (context.actions_form(format!("/import/replace/{place}"), replace))
                 }
                 Err(why) => div.note.bad role="alert" { p { b { (why) } " " (say("page-trouble-safe")) } },
                 Ok(answer) => {

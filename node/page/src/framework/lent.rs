@@ -95,6 +95,13 @@ impl Lent {
         self.grants.chunk_by(|one, next| one.peer == next.peer).map(holding).collect()
     }
 
+    /// The names of those to whom any loan, also one that has ended, let a company pass on a wanted selector.
+    pub fn recipients(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<&String> {
+        let companies = self.overview.iter().flat_map(|overview| overview.companies.values());
+        let all = companies.flat_map(|company| &company.grants).flat_map(|grant| &grant.recipients);
+        all.filter(|one| one.selectors.iter().any(|it| is_wanted(it))).map(|one| &one.name).unique().collect()
+    }
+
     /// Who has this field, and until when.
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {

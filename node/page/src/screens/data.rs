@@ -15,7 +15,7 @@ use maud::{Markup, Render, html};
 use crate::{
     framework::{
         Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes, Section, Select, Tab, bdi,
-        beside, company, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally, time,
+        beside, company, covers, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally, time,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -331,13 +331,13 @@ fn one_field(
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = editable(field);
-    let count = holders.len() + sure;
+    let (count, recipients) = (holders.len() + sure, lent.recipients(|selector| covers(selector, path)));
     let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
         details name=(group) {
             summary {
-                @if count == 0 && maybe > 0 {
-                    (msg!("page-having-may", count = maybe))
+                @if count == 0 && maybe + recipients.len() > 0 {
+                    (msg!("page-having-may", count = maybe + recipients.len()))
                 } @else if count == 0 && earlier > 0 {
                     (msg!("page-having-earlier", count = earlier))
                 } @else {
@@ -347,9 +347,10 @@ fn one_field(
             div.opened {
                 @if sure + maybe + earlier > 0 {
                     (link_line(&all_holders, "page-having-see"))
-                } @else if holders.is_empty() {
+                } @else if holders.is_empty() && recipients.is_empty() {
                     (paragraph("page-have-nobody"))
                 }
+                @if !recipients.is_empty() { p { (msg!("recipients-may-have", names = all_names(recipients))) } }
                 ul.tight {
                     @if holders.len() > HOLDERS_SHOWN {
                         li { (link_to(&all_holders, msg!("page-all-companies", count = holders.len()))) }

@@ -71,7 +71,7 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
     stored_record::set(api, &newest.record(), vec![("paid_by", Value::text(by))]).await
 }
 
-/// Rules out one payment, or the one that is only guessed. Otherwise it rules out all, and takes back the person's mark.
+/// Rules out one payment, or the guessed one. Otherwise it rules out all, and takes back the person's mark.
 pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
     let named = payment.map(|by| format!("transaction/{}", by.strip_prefix("transaction/").unwrap_or(&by)));
     let one = named.or_else(|| bill.json.paid_by.clone().filter(|_| bill.json.is_guessed("paid_by")));

@@ -17,7 +17,7 @@ use allod_protocol::model::refusal::Code;
 
 use crate::bills::attachments::{self, Content, Envelope, ImportOutcome};
 
-/// An older mail that could not be read is only named. Nobody still has to pay it, and years of them would fill the list.
+/// An older unreadable mail is only named. Nobody still has to pay it, and years of them would fill the list.
 const UNREAD_WITHIN: Duration = Duration::from_secs(60 * 86_400);
 
 /// How many documents are new, and why something was not taken.

@@ -248,7 +248,9 @@ fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
 fn the_list_of_recipients_has_limits() {
     let mut wine = Wine::opens(53_610);
     assert_eq!(wine.adds(&"x".repeat(65), "a.example", &[NAME]), Err("recipient-bad-name"));
-    assert_eq!(wine.adds("two\nlines", "a.example", &[NAME]), Err("recipient-bad-name"));
+    for name in ["two\nlines", "\u{202e}DPD", " "] {
+        assert_eq!(wine.adds(name, "a.example", &[NAME]), Err("recipient-bad-name"));
+    }
     assert_eq!(wine.adds("A", "https://a.example", &[NAME]), Err("recipient-bad-site"));
     assert_eq!(wine.adds("A", "a.example", &[NAME; 33]), Err("recipient-bad-selection"));
     (1..8).for_each(|number| wine.adds(&number.to_string(), "a.example", &[NAME]).unwrap());

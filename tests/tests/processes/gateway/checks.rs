@@ -22,7 +22,8 @@ fn a_checked_age_changes_only_by_a_new_check() {
     let (put, here) = (format!("PUT /v1/people/{person}/records/check/1"), format!("/v1/people/{person}"));
     let result = json!({ "over_18": false, "how": "wallet", "issuer": "Ministry", "on": "2020-01-03" });
     let wrong = [("token", json!("eyJ")), ("over_18", json!("true")), ("how", json!("guess")), ("on", json!("soon"))];
-    for (name, value) in wrong.into_iter().chain([("issuer", json!("x".repeat(129))), ("issuer", json!({ "a": 1 }))]) {
+    let more = [("issuer", json!("x".repeat(129))), ("issuer", json!({ "a": 1 })), ("on", json!("2999-01-01"))];
+    for (name, value) in wrong.into_iter().chain(more) {
         let mut fields = result.clone();
         fields[name] = value;
         assert_eq!(shop.refused(&key, &put, json!({ "fields": fields })).0, 400, "{name}");
@@ -59,7 +60,8 @@ fn a_checked_age_changes_only_by_a_new_check() {
     until("the refusal", 30, || shop.node.items("grants --given").iter().all(|gift| gift["given_back"] == true));
     shop.ok(&key, &format!("PUT /v1/people/{person}/records/check/2"), json!({ "fields": result }));
     assert_eq!(shop.get(&key, &here)["checked"].as_array().unwrap().len(), 3);
-    let id = asks(&ana, &shop.node, "erase");
+    // Erasing one of them must not let another decide.
+    let id = asks(&ana, &shop.node, "erase check/*/issuer");
     shop.node.does(&format!("rights answer {id} done --yes"));
     awaits(&ana, &id, "state", "answered");
     assert!(shop.get(&key, &here)["checked"] == json!([]) && !is_told());

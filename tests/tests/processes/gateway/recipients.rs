@@ -68,6 +68,9 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     for screen in ["/companies/shop", &format!("/taken-back?from=shop&grant={grant}")] {
         says(&read(&mut hers, screen), &[gave, beyond, "Write to DPD"]);
     }
+    for screen in ["/data/contact/me", "/companies?has=contact/me/street"] {
+        says(&read(&mut hers, screen), &["DPD may have it"]);
+    }
     says(&read(&mut hers, "/happened"), &["may pass details on to DPD", gave, "That does not reach DPD"]);
     says(&read(&mut hers, "/requests/new?who=DPD&right=erase"), &["DPD"]);
     says(&ana.types("access contact/me/street").good().said(), &[gave, beyond]);
@@ -78,4 +81,5 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
 
     let id = asks(&ana, &shop.node, "erase");
     says(&its.get(&format!("/requests/{id}")).body, &["Tell it about this request", "value=\"DPD\""]);
+    says(&ana.types("forget shop --yes").good().said(), &[gave, beyond]);
 }

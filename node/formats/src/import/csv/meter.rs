@@ -215,7 +215,7 @@ impl Table<'_> {
             .ok_or(Reason::NoAmount {})
     }
 
-    /// Gives each reading a unit and says what it is of, by the map or by a guess. Returns whether electricity is assumed.
+    /// Gives each reading a unit and a supply, by the map or by a guess. Returns whether electricity is assumed.
     fn complete_sorts(&mut self, all: &mut [Reading]) -> bool {
         let lacking = || all.iter().map(|one| one.sort).filter(|sort| sort.unit.is_empty());
         let is_volume = |sort: Sort| ["gas", "water"].contains(&sort.commodity);

@@ -1,6 +1,6 @@
 //! Finds the company behind an alias service, which forwards a mail under an address of its own.
 //!
-//! The provider confirms only the service, and the service forwards anybody's mail. So such a sender is never confirmed.
+//! The provider confirms only the service, which forwards anybody's mail. So such a sender is never confirmed.
 
 use super::fields::{Fields, Mailbox};
 use crate::text::registered_domain;

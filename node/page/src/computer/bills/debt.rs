@@ -92,7 +92,8 @@ pub(super) fn text(one: Worded<'_>) -> Markup {
                         @for line in lines.iter().take(LINES_SHOWN) {
                             p { @for cell in line.split('\t') {
                                 @let own = digits(cell);
-                                @if values.iter().any(|value| own.contains(value)) { b { (bdi(cell)) } } @else { (bdi(cell)) } " "
+                                @let is_read = values.iter().any(|value| own.contains(value));
+                                @if is_read { b { (bdi(cell)) } } @else { (bdi(cell)) } " "
                             } }
                         }
                     }

@@ -44,7 +44,8 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
         div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
         form.stack method="post" enctype="multipart/form-data" action=(context.to(below(peer, "invoice"))) {
             div.part {
-                (input("number", label("number"))) (input("issue_date", label("date"))) (input("due_date", label("due")))
+                (input("number", label("number"))) (input("issue_date", label("date")))
+                (input("due_date", label("due")))
                 (input("total_with_vat", hinted(label("total"), "page-serve-invoice-total")))
                 (input("currency", label("currency"))) (input("payment_account", label("iban")))
                 @let text = hinted(label("text"), "page-serve-invoice-text");

@@ -37,7 +37,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
             (words(peer))
             @if sharing_number > 0 { p { (msg!("page-serve-shared", count = sharing_number)) } }
             div.actions {
-                (second_button_to(below(peer, "number"), link))
+                @if peer.customer.is_none() || context.is_owner() { (second_button_to(below(peer, "number"), link)) }
                 @if peer.customer.is_some() {
                     (context.post_button("", "second", below(peer, "unlink"), "page-serve-unlink"))
                 }

@@ -14,8 +14,9 @@ use super::{
 use crate::import::paper::{Category, Reading, Subtype, rows};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
-const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* deal* sale economis* reduis* baisse* gagne* \
-    offert* promo* remise* spar* senk* rabatt* gewinn* bespaar* korting* ahorr* risparmi*";
+const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* deal* sale \
+    economis* reduis* baisse* gagne* offert* promo* remise* spar* senk* rabatt* gewinn* bespaar* korting* \
+    ahorr* risparmi*";
 const OWNERS: &str = "your our votre notre ihre unsere deine uw je onze su tu tua vostra";
 const OVERDUE: &str = "overdue unpaid reminder impaye* relance rappel uberfallig mahnung herinnering";
 const PAID: &str = "receipt paid received recu quittung bezahlt erhalten ontvangen recibo ricevuta";
@@ -25,8 +26,8 @@ const PRICES: &str = "price* pricing rate rates fee fees premium tariff* prix ta
 const CONTRACTS: &str = "plan subscription membership contract abonnement offre forfait contrat abo vertrag";
 const RISES: &str = "increas* rise rises rising raising up hausse* augment* erhoh* preiserhoh* beitragserhoh* steig* \
     verhog* prijsverhog* stijg* aument* subida sube";
-const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revaloris* passe* nouveau* anpass* preisanpass* \
-    beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* actualiz* aggiorn*";
+const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revaloris* passe* nouveau* anpass* \
+    preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* actualiz* aggiorn*";
 /// How many words may stand between "bill" and its amount.
 const BETWEEN_MAX: usize = 14;
 
@@ -37,6 +38,7 @@ pub fn is_about_money(subject: &str) -> bool {
 }
 
 /// What a mail says. It is [`Subtype::Unread`] if its subject names a bill and no amount is found.
+#[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a phone reads no mail"))]
 pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
     let is_announced = is_about_a_price(subject);
