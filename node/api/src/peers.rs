@@ -276,6 +276,8 @@ json_structs! {
         /// The grants that ended with it.
         revoked: Vec<String>,
         told: Vec<ToldJson>,
+        /// Those to whom the peer was ever allowed to pass anything on. Ending does not reach them.
+        recipients?: Vec<crate::RecipientJson>,
     }
 
     /// The result of resuming after a restore.

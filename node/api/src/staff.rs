@@ -117,7 +117,8 @@ json_structs! {
         by_kind: Word<ActorKind> as String,
         /// The id of the login or the key.
         by_id?: Option<String>,
-        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `answered` or `exported`.
+        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`,
+        /// `answered` or `exported`.
         deed: Word<Deed> as String,
         /// The customer's id. An export has none.
         person?: Option<String>,

@@ -24,8 +24,12 @@ commands! {
 
 #[derive(Subcommand)]
 pub enum Action {
+    // The usual usage has the name last, where `--gets` would take it.
+    #[command(override_usage = "allod recipients add <NAME> --site <HOST> --purpose <PURPOSE> --gets <SELECTOR>...")]
     Add(AddArgs),
-    Remove { name: String },
+    Remove {
+        name: String,
+    },
 }
 
 #[derive(Args)]

@@ -1,8 +1,7 @@
 //! The commands `resume` and `forget`.
 
 use allod_api::{
-    AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, ListGrants, MaybeTime, PreviewGrant, ResumePeer, ResumedJson,
-    ShowPeer,
+    AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer, ResumedJson, ShowPeer,
 };
 use allod_protocol::{
     model::refusal::Refusal,
@@ -18,7 +17,6 @@ use crate::{
     peers::{doubts, shown},
     terminal::{
         Consent, Done, Session,
-        arguments::PagingArgs,
         notes::Notes,
         row::tabulate,
         screen::{draw, local_time, note, notice, print_lines, say},
@@ -100,12 +98,10 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
         notice(msg!("no-grants-with", peer));
     }
     consent.confirm(msg!("forget-ask", peer)).await?;
-    let loans = session.pages(ListGrants::new().peer(peer), &PagingArgs::default()).all().await?;
     let answer = session.answer(ForgetPeer::new(peer)).await?;
     let revoked = answer.revoked.len();
     say(msg!("forget-done", count = revoked, peer))?;
-    let lent = loans.iter().filter(|loan| !loan.is_held());
-    print_lines(crate::recipients::reached(peer, lent.flat_map(|loan| &loan.recipients)))?;
+    print_lines(crate::recipients::reached(peer, &answer.recipients))?;
     if revoked == 0 && answer.told.first().is_some_and(|told| told.state == Delivery::Delivered) {
         return say(msg!("forget-told", peer));
     }

@@ -175,8 +175,8 @@ allod_protocol::refusals! {
     /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work together.
     GatewayTls { path: Text, fault: Text } = "node-gateway-tls", Usage;
     /// The address for employees is not `HOST:PORT`, names no single address, or is not loopback behind a proxy.
-    StaffAddress { address: Text } = "staff-bad-address", Usage;
-    StaffPort { address: Text, why: Text } = "staff-port", Conflict;
+    StaffAddress { address: Text } = "node-staff-bad-address", Usage;
+    StaffPort { address: Text, why: Text } = "node-staff-port", Conflict;
     GatewayNoRoute { path: Text } = "node-gateway-no-route", NotFound;
     /// The node is locked, busy or stopping. `cause` is the id of that refusal.
     GatewayAway { cause: Text } = "node-gateway-away", Unreachable;

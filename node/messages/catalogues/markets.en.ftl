@@ -114,7 +114,7 @@ page-markets-where = Where do you sell? <span class="hint">A country such as FR,
 page-markets-proxy = Use a proxy, such as Tor
 page-markets-proxy-address = Proxy address <span class="hint">For Tor, use socks5://127.0.0.1:9050. The market will see the proxy’s address instead of yours.</span>
 page-markets-proxy-again = Enter the proxy address again too.
-page-markets-sees = <b>The market sees your IP address,</b> the times you’re online and which addresses you talk to. It can’t read what you lend.
+page-markets-sees = <b>The market sees your IP address,</b> the times you’re online and which addresses you talk to. It can’t read what is lent.
 page-markets-do = Contact and use this market
 page-markets-needed = To connect to someone in another home, you need a market.
 page-markets-needed-shop = Customers outside your own network can’t reach you, and you won’t know when they take data back. You need a public address or a market.

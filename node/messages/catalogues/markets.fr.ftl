@@ -114,7 +114,7 @@ page-markets-where = Où vendez-vous ? <span class="hint">Un pays, comme FR, ou 
 page-markets-proxy = Passer par un proxy, comme Tor
 page-markets-proxy-address = L’adresse du proxy <span class="hint">Pour Tor, socks5://127.0.0.1:9050. Le marché voit alors son adresse au lieu de la vôtre.</span>
 page-markets-proxy-again = Saisissez aussi de nouveau l’adresse du proxy.
-page-markets-sees = <b>Le marché voit votre adresse IP,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
+page-markets-sees = <b>Le marché voit votre adresse IP,</b> quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce qui est prêté.
 page-markets-do = Contacter et utiliser ce marché
 page-markets-needed = Pour vous relier à quelqu’un dans un autre domicile, il faut un marché.
 page-markets-needed-shop = Hors de votre réseau, vos clients ne peuvent pas vous joindre, et vous ne saurez pas qu’ils ont repris leurs données. Il vous faut une adresse publique ou un marché.

@@ -38,6 +38,7 @@ recipients-removed = Your new requests no longer name { $name }.
 recipients-hand-over = Give details to a recipient
 recipients-may-get = { $name } ({ $site }) may get: { $things }.
 recipients-last = Last handed over on { $day }.
+recipients-was-given = Handed over to { $name } on { $day }.
 recipients-show = Show it for { $name }
 recipients-show-how = { $peer } will see that you handed it over, and when.
 recipients-values = For { $name }

@@ -63,7 +63,7 @@ rights-column-extended = Extended
 rights-column-paths = Only about
 rights-column-text = Message
 rights-column-ground = Reason
-rights-column-passed = Passed on to
+rights-column-passed = Request passed on to
 
 ## Answers over Allod.
 
@@ -214,6 +214,7 @@ page-queue-keep = If only part, what are you leaving out?
 page-queue-until = Keep it until
 page-queue-ground = Your reason, if you’re not doing all of it
 page-queue-told = Who else did you tell? Separate names with commas
+page-queue-owners = Only the owner can reply. Let them know if a deadline is near.
 page-queue-text = Message (optional)
 page-queue-by-hand = We did it ourselves. Allod only signs the reply.
 page-queue-final = Your reply is signed and final. Anything it deletes is gone, and anything it hands over belongs to the person.

@@ -63,7 +63,7 @@ rights-column-extended = Prolongée
 rights-column-paths = Limitée à
 rights-column-text = Message
 rights-column-ground = Motif
-rights-column-passed = Transmise à
+rights-column-passed = Demande transmise à
 
 ## Réponses par Allod.
 
@@ -214,6 +214,7 @@ page-queue-keep = Si c’est en partie : qu’écartez-vous ?
 page-queue-until = Jusqu’à quand le conservez-vous ?
 page-queue-ground = Votre motif, si vous ne faites pas tout
 page-queue-told = Qui d’autre avez-vous prévenu ? Séparez les noms par des virgules
+page-queue-owners = Seul le propriétaire peut répondre. Prévenez-le si une échéance approche.
 page-queue-text = Un message, si vous le souhaitez
 page-queue-by-hand = Nous l’avons fait nous-mêmes. Allod ne fait que signer la réponse.
 page-queue-final = Une réponse est signée et définitive. Ce qu’elle supprime disparaît, et ce qu’elle remet appartient à la personne.

@@ -32,6 +32,7 @@ threads-received = Received
 threads-waiting = Sent, waiting to be delivered
 threads-delivered = Delivered
 threads-not-delivered = Not delivered
+threads-not-delivered-how = “Not delivered” means that { $peer } wasn’t accepting messages from you. Requests about data still arrive.
 threads-unconfirmed = May not have been delivered
 threads-beware = Links in messages can’t be clicked. Never send anyone a password or your 24 words.
 threads-older = Older

@@ -32,6 +32,7 @@ threads-received = Reçu
 threads-waiting = Envoyé, en attente de remise
 threads-delivered = Remis
 threads-not-delivered = Non remis
+threads-not-delivered-how = « Non remis » signifie que { $peer } n’acceptait pas vos messages. Les demandes sur les données arrivent toujours.
 threads-unconfirmed = Peut-être non remis
 threads-beware = Les liens des messages ne sont pas cliquables. N’envoyez jamais un mot de passe ni vos 24 mots.
 threads-older = Plus anciens

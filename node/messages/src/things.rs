@@ -367,14 +367,18 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
         let value = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
         let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*" && kind != ONLY_FOR);
-        let group = line.map_or_else(|| selector.to_owned(), |_| format!("{kind}/{id}/address"));
+        // The fields of a check or a message mean nothing apart.
+        let is_whole = id == "*" && matches!(kind, "check" | "thread_message");
+        let own = if is_whole { kind } else { selector };
+        let group = line.map_or_else(|| own.to_owned(), |_| format!("{kind}/{id}/address"));
         if let Some((_, thing, lines)) = things.iter_mut().find(|(known, ..)| *known == group) {
             thing.selectors.push(selector.to_owned());
             lines.extend(line.map(|line| (line, value)));
             continue;
         }
         let lines = line.map(|line| (line, value.clone())).into_iter().collect();
-        let thing = Thing { label: selector_label(locale, selector), selectors: vec![selector.to_owned()], value };
+        let label = if is_whole { kind_label(locale, kind) } else { selector_label(locale, selector) };
+        let thing = Thing { label, selectors: vec![selector.to_owned()], value };
         things.push((group, thing, lines));
     }
     things

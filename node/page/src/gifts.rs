@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{AcceptGift, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url};
+use allod_api::{AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url};
 use allod_client::ClientError;
 use allod_messages::things::{self, field_label, kind_label, parts};
 use maud::{Markup, html};
@@ -41,7 +41,8 @@ fn naming(peer: Markup, id: &str, gift: &GiftJson) -> Markup {
 /// The gifts that wait for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut waiting = reader.items(ListGifts::new()).await?;
-    waiting.retain(GiftJson::waits);
+    // A check of her age counts towards nothing, and the company's screen tells of it.
+    waiting.retain(|gift| gift.waits() && gift.kind != CHECK_KIND);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
         let title = if gift.kind == INVOICE_KIND { "page-gifts-billed" } else { "page-gifts-gave" };

@@ -98,6 +98,7 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
     let page = context.call(ShowThread::new(&peer.id).limit(LINES).after(context.query.some("after"))).await?;
     let (here, name) = (path(&peer.id), &peer.peer);
     let above = if context.is_company() { customer_path(&peer.id) } else { company_path(name) };
+    let (newest, earlier) = page.items.split_first().unzip();
     let action = |action: &str, text: Markup| {
         context.post_button("", "second", format!("{here}/{action}"), html! { span { (text) } })
     };
@@ -107,6 +108,11 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
             h1 { (say_about("threads-title", name)) }
             @if peer.self_named || !context.is_company() { (aside(identity(&peer))) }
             @if page.muted { (remark(say_about("threads-muted", name))) }
+        }
+        // On a phone the form would push the message that she came to read off the screen.
+        div aria-live="polite" { @if let Some(newest) = newest { ul.happened { (line(name, newest)) } } }
+        @if page.items.iter().any(|message| message.state == MessageState::NotDelivered) {
+            (aside(say_about("threads-not-delivered-how", name)))
         }
         @if peer.state == PeerState::Paired {
             (context.part_form(&here, html! {
@@ -124,11 +130,13 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
                 (action("mute", say_about("threads-mute", name)))
             }
         }
-        section.part #messages aria-live="polite" {
+        section.part #messages {
             @if page.items.is_empty() {
                 (paragraph("threads-none"))
             } @else {
-                ul.happened { @for message in &page.items { (line(name, message)) } }
+                @if let Some(earlier) = earlier.filter(|earlier| !earlier.is_empty()) {
+                    ul.happened { @for message in earlier { (line(name, message)) } }
+                }
                 (footnote("threads-beware"))
             }
             (older(&here, page.next.as_deref()))

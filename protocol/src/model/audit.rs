@@ -46,6 +46,8 @@ words! {
         Numbered = "numbered",
         /// Lent values were searched. It concerns no single customer.
         Searched = "searched",
+        /// The result of a check of the customer's age was recorded.
+        Checked = "checked",
     }
 }
 

@@ -270,10 +270,17 @@ pub(crate) fn did(
     let mut activity = Activity { person, deed, selectors, at: tx.wall() };
     let newest = tx.scan::<Activity>(&Key::table(Table::Activity), None, LOOKED_THROUGH)?;
     let mut head = Head::find(tx)?.unwrap_or_default();
-    let same = newest.into_iter().find(|(_, one)| (one.person, one.deed) == (person, deed));
+    let last = |deed| newest.iter().find(|(_, one)| (one.person, one.deed) == (person, deed));
+    // What was lent and then taken back must not be told as lent now, nor the other way round.
+    let undone = match deed {
+        ActivityKind::Lent => last(ActivityKind::TookBack),
+        ActivityKind::TookBack => last(ActivityKind::Lent),
+        _ => None,
+    };
+    let (same, undone_at) = (last(deed).cloned(), undone.map(|(_, one)| one.at));
     let key = match same {
         Some((key, earlier)) => {
-            if earlier.at.day() == activity.at.day() {
+            if earlier.at.day() == activity.at.day() && undone_at <= Some(earlier.at) {
                 let others = earlier.selectors.into_iter().filter(|one| !activity.selectors.contains(one));
                 activity.selectors = others.chain(activity.selectors.clone()).collect();
             }

@@ -16,6 +16,7 @@ use crate::{
         codec::Coded,
         id::{GrantId, LogId, RelationshipId},
         limits::{SELECTORS_MAX, USED_REPORT_EVERY},
+        path::ONLY_FOR,
         time::{Now, Timestamp},
         value::month_of,
     },
@@ -290,7 +291,8 @@ pub(crate) fn answered(
 /// Counts the uses of each month, from reports with their month, their path, purpose and reason, and their count.
 ///
 /// One look at a name and an address is reported for each field. So the fields of one record that were used for the
-/// same purpose and reason count as often as the most used of them. Computed answers are seen in the same look.
+/// same purpose and reason count as often as the most used of them. Computed answers, and details that were filled
+/// in for one company, are seen in the same look.
 pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3], u64)>) -> BTreeMap<M, u64> {
     let mut records = BTreeMap::<_, BTreeMap<&str, u64>>::new();
     for (month, [path, purpose, reason], count) in reports.filter(|(.., count)| *count > 0) {
@@ -302,7 +304,7 @@ pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3
     for ((month, record, purpose, reason), fields) in records {
         let ((others, answers), most) =
             (looks.entry((month, purpose, reason)).or_default(), fields.into_values().max());
-        match record.starts_with("answer/") {
+        match ["answer", ONLY_FOR].contains(&record.split('/').next().unwrap_or_default()) {
             true => *answers = most.unwrap_or(0).max(*answers),
             false => *others = others.saturating_add(most.unwrap_or(0)),
         }

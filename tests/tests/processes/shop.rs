@@ -17,9 +17,9 @@ pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2
     person
 }
 
-/// How many lend this word for deliveries. The page lies behind the last of them, so nothing is shown or counted.
+/// How many lend this word for deliveries. Only the order of the table is read, so nothing is shown or counted.
 fn lenders(shop: &Node, word: &str) -> u64 {
-    let path = format!("/v1/customers?purpose=delivery&after=99&search={}", word.replace('é', "e"));
+    let path = format!("/v1/customers/order?purpose=delivery&search={}", word.replace('é', "e"));
     request(shop, "GET", &path, "").json()["found"].as_u64().unwrap()
 }
 

@@ -59,7 +59,8 @@ fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
     assert_eq!(amounts(&ana), "12.4 31 44.1 -300");
 
     let keep = ("Type its number", "");
-    let corrected = [("n for no:", "c"), keep, keep, keep, keep, keep, (signs, "2"), ("you paid 12.40", "y")];
+    let replace = ("Replace them with the values in this file?", "y");
+    let corrected = [("n for no:", "c"), keep, keep, keep, keep, keep, (signs, "2"), ("you paid 12.40", "y"), replace];
     assert_eq!(talk(&ana, &format!("{line} --ask"), &corrected), Some(0));
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300", "the same four records");
 

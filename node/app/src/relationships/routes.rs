@@ -1,6 +1,9 @@
 //! The routes that end or resume everything that is lent to a peer.
 
-use allod_api::{AcceptBackup, ForgetPeer, ForgottenJson, ResumePeer, ResumedJson, RevokePeer, convert_all, told};
+use allod_api::{
+    AcceptBackup, ForgetPeer, ForgottenJson, GrantJson, RecipientJson, ResumePeer, ResumedJson, RevokePeer,
+    convert_all, told,
+};
 use allod_protocol::step::command;
 
 use crate::server::{Api, Reply, Routes, input::selectors};
@@ -22,8 +25,11 @@ pub fn routes() -> Routes {
 }
 
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
+    // Nothing may keep the relationship from ending, so a failure to list its loans is left to that command.
+    let loans: Vec<GrantJson> = convert_all(crate::peers::loans(&api, Some(name.clone())).await.unwrap_or_default());
+    let recipients = RecipientJson::merged(loans.iter().flat_map(|loan| &loan.recipients));
     let (revoked, who) = api.run(command::Forget { peer: name.clone() }).await?;
-    Ok(ForgottenJson { peer: name, revoked, told: told(who) })
+    Ok(ForgottenJson { peer: name, revoked, told: told(who), recipients })
 }
 
 async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {

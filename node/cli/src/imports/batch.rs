@@ -106,7 +106,7 @@ impl<'c> Batch<'c> {
                         remark_line(&format!("{name}: {what}"));
                     }
                     let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
-                    if file.is_named || self.args.strict || waits {
+                    if file.is_named || self.args.strict || waits || failure.id == IMPORT_CONTRADICTS {
                         failed = failed.or(Some(CliError::Failed(failure)));
                     } else if failure.id == UNSURE {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));

@@ -56,7 +56,7 @@ async fn list(context: PageContext) -> PageResult {
                 details { (summary_line("page-code-as-text")) p.opened.code { (code.drawn()) } }
                 div.actions {
                     (button_to(path(code), "page-code-print"))
-                    (link_to(path(code).word("withdraw"), "page-code-withdraw"))
+                    @if context.is_owner() { (link_to(path(code).word("withdraw"), "page-code-withdraw")) }
                 }
             }
         }

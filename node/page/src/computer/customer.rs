@@ -346,6 +346,9 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
                             Some(Purge::Awaited) => (say("page-serve-dropping")),
                             _ => {},
                         }
+                        @for one in grant.recipients.iter().filter(|one| !one.passed.is_empty()) {
+                            " " (msg!("recipients-was-given", name = &one.name, day = one.passed_at))
+                        }
                     }
                 }))
             }
@@ -383,12 +386,14 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
     }
 }
 
-/// The company's records about the customer, besides its contact record.
+/// The company's records about the customer, besides its contact record and its checks.
 fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
-    let is_contact = |first: &FieldJson| dealings.contact.iter().any(|field| field.path == first.path);
-    let others = dealings.records.iter().filter(|fields| fields.first().is_some_and(|first| !is_contact(first)));
+    let is_shown_above = |first: &FieldJson| {
+        parts(&first.path).0 == allod_api::CHECK_KIND || dealings.contact.iter().any(|field| field.path == first.path)
+    };
+    let others = dealings.records.iter().filter(|fields| fields.first().is_some_and(|first| !is_shown_above(first)));
     html! {
-        @if dealings.record_count > u64::from(!dealings.contact.is_empty()) {
+        @if others.clone().next().is_some() || dealings.record_count > dealings.records.len() as u64 {
             section.part #records {
                 (subheading("page-serve-records"))
                 (ledger(others, |fields| html! {

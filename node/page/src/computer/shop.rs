@@ -55,11 +55,11 @@ pub async fn today(context: &PageContext) -> PageResult {
             }
         }
         (super::reach::on_today(context, &status))
-        (no_backup)
+        @if context.is_owner() { (no_backup) }
         @if is_new {
             ul.ledger {
                 (way("/code", "customers-way-code", "customers-way-code-how"))
-                (way("/import", "customers-way-list", "customers-way-list-how"))
+                @if context.is_owner() { (way("/import", "customers-way-list", "customers-way-list-how")) }
             }
         } @else {
             div.sides {

@@ -1,8 +1,8 @@
 //! The owner's screens for the logins of employees, for opening the page to them, and for who looked.
 
 use allod_api::{
-    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListStaff, OpenStaffPage, RemoveLogin, ShowStaffPage,
-    StaffPageJson, Url,
+    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage, RemoveLogin,
+    ShowStaffPage, StaffPageJson, Url,
 };
 use allod_messages::customers::purpose_name;
 use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
@@ -17,8 +17,8 @@ use maud::{Markup, html};
 use crate::{
     computer::places::for_a_company,
     framework::{
-        Choice, Field, FormData, LINES, Page, PageContext, PageResult, Routes, Tab, bdi, customer_path, mention_theirs,
-        parts::*,
+        Choice, Field, FormData, LINES, Page, PageContext, PageError, PageResult, Routes, Tab, bdi, customer_path,
+        mention_theirs, parts::*,
     },
     pairing::drawn,
 };
@@ -152,7 +152,11 @@ async fn certificate(State(page): State<Page>) -> Response {
 async fn audit(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
     let (customer, by) = (asked.some("customer"), asked.some("by"));
-    let request = ListAudit::new().customer(customer).by(by).limit(LINES).after(asked.some("after"));
+    let meant = match customer {
+        Some(words) => Some(only_match(&context, words).await?.unwrap_or_else(|| words.to_owned())),
+        None => None,
+    };
+    let request = ListAudit::new().customer(meant.as_deref()).by(by).limit(LINES).after(asked.some("after"));
     let lines = context.call_or_back(request, AUDIT).await?;
     context.screen(Tab::Settings, "audit-title").show(html! {
         (back("/settings", "page-place-settings"))
@@ -169,6 +173,13 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
             (link_line(same.with("after", next), "page-more"))
         }
     })
+}
+
+/// The id of the one connected customer whom the table's search finds by these words.
+async fn only_match(context: &PageContext, words: &str) -> Result<Option<String>, PageError> {
+    let table = context.call(ListCustomers::new().search(words).limit(1)).await?;
+    let is_only = table.found == table.unconnected + 1;
+    Ok(table.items.into_iter().find(|one| is_only && one.state.is_some()).map(|one| one.who.person))
 }
 
 fn line(one: &AuditJson) -> Markup {

@@ -40,7 +40,7 @@ pub fn offered() -> Vec<(String, Vec<String>)> {
 /// The inputs in which a company names details of its own, each with the input that says whether it is required.
 const OWN: [(&str, &str); 2] = [("own1", "own1_is"), ("own2", "own2_is")];
 /// Details of a company's own that are suggested. Each customer reads these in their own language.
-const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
+pub const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
 
 /// The selector of a detail that a company names in these words.
 fn own_selector(words: &str) -> Result<String, &'static str> {

@@ -71,6 +71,11 @@ impl PageContext {
         locale().for_company
     }
 
+    /// Whether this is anybody but an employee who only looks.
+    pub fn may_serve(&self) -> bool {
+        self.employee.as_ref().is_none_or(|employee| employee.role != Role::View)
+    }
+
     /// Whether settings may be changed. A form that also does something else asks this before it changes one.
     pub fn is_owner(&self) -> bool {
         self.employee.as_ref().is_none_or(|employee| employee.role == Role::Owner)

@@ -126,7 +126,8 @@ impl Screen<'_> {
                     span.spare { (nav_link(path, tab == current, say(id))) }
                 }
                 @if let Some(employee) = &context.employee {
-                    (context.post_button("lock", "plain", SIGN_OUT, msg!("page-sign-out", name = &employee.name)))
+                    @let text = html! { span { (msg!("page-sign-out", name = &employee.name)) } };
+                    (context.post_button("lock", "plain", SIGN_OUT, text))
                 } @else if context.can_lock() {
                     (context.post_button("lock", "plain", "/lock", "page-lock"))
                 }

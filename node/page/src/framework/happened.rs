@@ -247,7 +247,7 @@ fn list_things(selectors: &[impl AsRef<str>], name: fn(&Thing) -> Markup) -> Mar
 }
 
 fn is_own(thing: &Thing) -> bool {
-    thing.selectors.iter().all(|selector| things::is_mine(selector))
+    thing.selectors.iter().all(|selector| things::is_mine(selector) || things::is_only_for(selector))
 }
 
 fn own_name(thing: &Thing) -> Markup {

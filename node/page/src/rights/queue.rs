@@ -73,6 +73,7 @@ pub async fn queue(context: PageContext) -> PageResult {
     let requests = context.at_least(LISTED_MAX, ListRights::new().waiting(true)).await?;
     context.screen(Tab::Requests, "page-queue").show(html! {
         (heading(context.counted(requests.len(), title(&requests)), "page-queue-lead"))
+        @if !context.is_owner() { (remark("page-queue-owners")) }
         (listed(&context, &requests))
         (link_line(EARLIER, "page-queue-earlier"))
     })
@@ -182,9 +183,7 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
         @if preview.is_partial() { (bold_line("rights-system-makes-partial")) }
         @if is_open {
             (context.one_shard_note("page-shards-request"))
-            // The form separates names by commas.
-            @let told = Vec::from_iter(preview.recipients.iter().map(|one| one.name.replace(',', ""))).join(", ");
-            (form(context, request, &preview, typed.unwrap_or(&FormData::of(&[("told", &told)]))))
+            (form(context, request, &preview, typed.unwrap_or(&FormData::default())))
         }
     })
 }

@@ -66,11 +66,11 @@ pub fn usage_rows() -> Vec<Row> {
             "allod grant 'Corner Shop' contact/me/phone --purpose delivery",
         ),
         row(
-            "get a/b/c --form x",
+            "get a/b/c --fromm x",
             Alone,
             2,
             "usage",
-            "\"--form\" isn’t expected here. Did you mean --from?",
+            "\"--fromm\" isn’t expected here. Did you mean --from?",
             "allod get --help",
         ),
         row("status extra", Alone, 2, "usage", "\"extra\" isn’t expected here.", "allod status --help"),

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use crate::{
     engine::{Live, waits::Telling},
     model::{
+        audit::Deed,
         path::{FieldName, FieldPath, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
@@ -16,6 +17,7 @@ use crate::{
     peer::{about, case::Case, petname::EVERYBODY, relationship::Relationship},
     record,
     sharing::{
+        audit,
         delivery::Followers,
         grant::{Grant, Terms, covers},
         lending::give,
@@ -73,6 +75,7 @@ impl Live {
         let written = write(tx, record, items, &peer, is_by_column)?;
         if is_check {
             checks::require_whole(tx, record, items)?;
+            audit::note_deed(tx, peer.id, Deed::Checked);
         }
         // Only this customer can follow the record, so the grants of all others are never read.
         let mut followers = Followers::among(ours.iter().filter(|grant| !grant.is_over()).map(|grant| grant.id));

@@ -142,6 +142,18 @@ fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_anot
 }
 
 #[test]
+fn what_was_taken_back_is_not_told_as_lent_again() {
+    let (mut world, alice, crm, grant) = lent(3_099);
+    world.run_for(A_WHILE);
+    world.revoke(alice, &grant);
+    world.run_for(A_WHILE);
+    world.grant(alice, crm.node, [EMAIL]);
+    world.settle();
+    let newest = world.done(crm.node, RecentActivity).remove(0);
+    assert_eq!((newest.deed, newest.selectors), (ActivityKind::Lent, vec![EMAIL.parse().unwrap()]));
+}
+
+#[test]
 fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
     let (mut world, alice, mut crm, _) = lent(3_005);
     let (shop, hour) = (crm.node, Duration::from_secs(3_600));

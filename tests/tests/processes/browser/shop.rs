@@ -46,6 +46,8 @@ fn story(habits: u8) {
         browser.fill(&format!("#w{number}"), &words[number - 1]);
     }
     browser.follow(BUTTON);
+    browser.look("first-reach");
+    browser.follow("main a[href='/']");
     browser.find("main a[href='/code']");
     browser.look("shop-new");
     let shop = &desktop.node;

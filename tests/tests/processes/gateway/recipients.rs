@@ -54,6 +54,8 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     says(&read(&mut its, &customer), &["Show it for DPD"]);
     let shown = its.submit(&customer, &format!("{customer}/passed"), "to=DPD").body;
     assert!(shown.contains("Quai") && !shown.contains("ana@example.org"));
+    says(&read(&mut its, &customer), &["Last handed over on"]);
+    says(&read(&mut its, "/audit?customer=an"), &["handed over"]);
     for by in ["labels", "computer"] {
         assert_eq!(shop.node.items(&format!("audit --by {by}"))[0]["deed"], "passed");
     }
@@ -80,6 +82,8 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     says(&receipt, &["May be passed on to: DPD (dpd.example)", "except to those whom the loan names"]);
 
     let id = asks(&ana, &shop.node, "erase");
-    says(&its.get(&format!("/requests/{id}")).body, &["Tell it about this request", "value=\"DPD\""]);
+    let reply = its.get(&format!("/requests/{id}")).body;
+    assert!(reply.contains("Tell it about this request") && !reply.contains("value=\"DPD\""), "nobody has told it yet");
+    says(&read(&mut its, &customer), &["Handed over to DPD on"]);
     says(&ana.types("forget shop --yes").good().said(), &[gave, beyond]);
 }

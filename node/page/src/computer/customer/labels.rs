@@ -44,7 +44,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
             }
             (context.drawer("page-company-rename", below(peer, "name"), "page-save", name_field(peer)))
         }
-        @if peer.state != PeerState::Closed {
+        @if peer.state != PeerState::Closed && context.is_owner() {
             section.note {
                 h2 { (say_about("page-end-short", name)) }
                 p { (say_about("page-serve-end-loans", name)) }

@@ -2,6 +2,7 @@
 
 use allod_api::{AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson, RemoveRecipient};
 use allod_messages::things::{self, of_fields};
+use allod_protocol::model::path::ONLY_FOR;
 use maud::{Markup, html};
 
 use super::{back_to, below, open, purpose};
@@ -34,6 +35,7 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let all = context.items(ListRecipients::new()).await?;
     let mut offered = ask_form::offered();
     offered.retain(|(_, selectors)| selectors.iter().all(|selector| things::is_mine(selector)));
+    offered.extend(ask_form::SUGGESTED.map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])));
     context.screen(Tab::Settings, "page-settings-firm-recipients").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-settings-firm-recipients", "recipients-lead"))
@@ -94,10 +96,10 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
                         (msg!("recipients-may-get", name, site, things))
                         @if !one.passed.is_empty() { " " (msg!("recipients-last", day = one.passed_at)) }
                     }
-                    @let button = value_button("to", name, msg!("recipients-show", name));
+                    @let button = value_button("to", name, html! { span { (msg!("recipients-show", name)) } });
                     (context.actions_form(below(peer, "passed"), button))
                 }
-                (aside(say_about("recipients-show-how", &peer.peer)))
+                @if context.may_serve() { (aside(say_about("recipients-show-how", &peer.peer))) }
             }
         }
     }

@@ -40,7 +40,7 @@ fn energy_that_was_fed_in_and_gas_never_count_as_electricity_drawn() {
         ("Start,Line,kWh\n2026-02-09 12:00,A,0.5\n2026-02-09 12:00,B,0.2\n", "[Direction, Out, Supply]"),
         ("Date;Volume;Unit\n19/02/2026;5,5;kWh\n19/02/2026;0,5;m3\n", "[Supply]"),
         ("Date,Sensor,kWh\n2026-02-09,gasmeter,4.5\n2026-02-10,gasmeter,4.1\n2026-02-11,gasmeter,4.2\n", "[Supply]"),
-        ("Datum,Verbruik\n2026-02-09,4.5\n2026-02-10,3.5\n", "[Measure, Supply]"),
+        ("Datum,Verbruik\n2026-02-09,4.5\n2026-02-10,3.5\n", "[Supply, Measure]"),
         ("Date,Home,Export kWh\n2026-02-09,4.5,1.5\n", "[Amount]"),
     ] {
         assert_eq!(said("x.csv", "", table), expected, "{table}");
