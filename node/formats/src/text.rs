@@ -45,6 +45,10 @@ fn is_unsafe(character: char) -> bool {
 #[inline(never)]
 #[must_use]
 pub fn registered_domain(host: &str) -> Option<&str> {
+    // A phone downloads the list as a table, which is smaller. It has only ASCII hosts, as the phone does.
+    #[cfg(target_arch = "wasm32")]
+    return psl2::lookup(host)?.registrable_domain();
+    #[cfg(not(target_arch = "wasm32"))]
     psl::domain_str(host)
 }
 

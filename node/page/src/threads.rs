@@ -39,7 +39,7 @@ pub fn path(id: &str) -> String {
     Url::new(HERE).part(id).as_str().to_owned()
 }
 
-/// The way to the thread from the screen of a company or a customer.
+/// The way to the thread from a company's screen.
 pub fn button(peer: &PeerJson) -> Markup {
     second_action_to(path(&peer.id), "threads-place")
 }

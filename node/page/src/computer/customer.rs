@@ -164,14 +164,14 @@ async fn one(context: PageContext, id: String) -> PageResult {
             (peers::notes(&context, &peer))
             (standing(&context, &peer))
             @if peer.via.is(Via::Market) { (markets::way(&peer)) }
-            @if peer.state == PeerState::Paired {
-                div.actions {
+            div.actions {
+                (second_button_to(crate::threads::path(&peer.id), "threads-place"))
+                @if peer.state == PeerState::Paired {
                     (second_button_to(below(&peer, "ask"), "page-serve-ask"))
                     (second_button_to(below(&peer, "invoice"), "page-serve-invoice"))
                 }
             }
         }
-        (crate::threads::button(&peer))
         (requests(&dealings))
         (selling::chosen_by_customer(&dealings.chosen))
         (record::section(&dealings.contact, &lent))

@@ -19,7 +19,7 @@ const REPLACED_MIN: u64 = 3;
 /// older one at an end, and comparing all would double the time of an import.
 const COMPARED_MAX: usize = 400;
 /// These say when a program last saved a record, or how it numbers it. They may change with each export.
-const STAMPS: [&str; 7] = ["revised", "last_modified", "sequence", "updated_at", "created", "their_id", "source_id"];
+const STAMPS: [&str; 6] = ["revised", "last_modified", "sequence", "updated_at", "created", "fitid"];
 const EXAMPLE_MAX_CHARS: usize = 60;
 
 /// The refusal of a file that would replace most known values of a field, or any value of a bill.
