@@ -5,10 +5,11 @@
         python3 tryton_connector.py STATE_FILE
 
 The key belongs to a system, and has the scopes `feed` and `read:DeliveryOfGoods`.
+It reads the feed, fetches each person, makes Tryton equal, and only then says `done`. It may be killed at any moment.
+The state file holds no values. Without it everybody is checked again, so delete it after you have restored Tryton.
 
-It reads the feed, fetches each person, makes Tryton equal, and only then says `done`. Each step can be repeated, so it
-may be killed at any moment. The state file holds a cursor, ids and times, and no values. Without that file it checks
-everybody again, so delete it after you have restored Tryton from a backup.
+After Allod is restored, a customer is `paused` until her values are back. Her party is then inactive, and keeps its
+values until the time that came with them. It is emptied sooner if she takes something back, or if Allod has lost her.
 """
 
 import base64
@@ -18,9 +19,7 @@ import os
 import sqlite3
 import sys
 import time
-import urllib.error
-import urllib.parse
-import urllib.request
+import urllib.error, urllib.parse, urllib.request
 from datetime import datetime
 
 # A party is found by this identifier, never by an e-mail address, which is lent and can be taken back.
@@ -34,6 +33,7 @@ FAILURES = (OSError, http.client.HTTPException)
 def call(base, key, method, path, body=None, **query):
     url = os.environ[base].rstrip("/") + path + "?" + urllib.parse.urlencode(query, doseq=True)
     headers = {"Authorization": "Bearer " + os.environ[key], "Content-Type": "application/json"}
+    headers["X-Tryton-Context"] = base64.b64encode(b'{"active_test": false}').decode()  # Inactive rows are copies too.
     data = None if body is None else json.dumps(body).encode()
     with urllib.request.urlopen(urllib.request.Request(url, data, headers, method=method), timeout=WAIT + 40) as answer:
         return json.loads(answer.read() or "null")
@@ -48,8 +48,6 @@ def tryton(*arguments, **query):
 
 
 def search(model, domain, fields):
-    """All matching rows, inactive ones too, since they are copies as well."""
-    domain = [*domain, ["active", "in", [True, False]]]
     encoded, rows = base64.urlsafe_b64encode(json.dumps(domain).encode()).decode(), []
     while page := tryton("GET", "/" + model, d=encoded, f=["id", *fields], s=500, p=len(rows)):
         rows += page
@@ -71,9 +69,13 @@ def is_accepted(*arguments):
 
 def write_party(person, contact):
     """Makes a person's party equal to `contact`. What is absent is emptied, and what the shop added stays."""
-    found = search("party.party", [["identifiers.code", "=", MARK + person]], [])
+    found = search("party.party", [["identifiers.code", "=", MARK + person]], ["active"])
     if not found and not contact:
         return
+    if found and not found[0]["active"]:  # Tryton changes no inactive party.
+        set_active(person, True)
+        write_party(person, contact)
+        return set_active(person, False)
     new = {"identifiers": [["create", [{"code": MARK + person}]]]}
     party = (found[0] if found else tryton("POST", "/party.party", new))["id"]
     for mechanism in search("party.contact_mechanism", [["party", "=", party], ["comment", "=", MARK]], []):
@@ -97,22 +99,44 @@ def overwrite(path, values):
         tryton("PUT", path, dict.fromkeys(values))
 
 
+def set_active(person, is_active):
+    for party in search("party.party", [["identifiers.code", "=", MARK + person]], []):
+        tryton("PUT", f"/party.party/{party['id']}", {"active": is_active})
+
+
+def may_keep(state, person, paused):
+    """Whether a copy's time has not run out, and all its fields still stand under the loans that they came from."""
+    standing = {f"{loan['grant']} {path}" for loan in paused for path in loan["paths"]}
+    query = "SELECT sources FROM origin JOIN copy USING (person) WHERE person = ? AND (until IS NULL OR until > ?)"
+    return any(standing.issuperset(row[0].split(",")) for row in state.execute(query, [person, time.time()]).fetchall())
+
+
 def follow(state, person):
     """Fetches what a person lends now, and makes Tryton equal."""
     try:
-        loans = [loan for loan in allod("GET", "/v1/people/" + person)["lent"] if loan["record"] == "contact/me"]
+        answer = allod("GET", "/v1/people/" + person)
     except urllib.error.HTTPError as error:
         if error.code != 404:
             raise
-        loans = []  # A restored Allod does not know those who joined after its backup.
+        answer = {"state": "closed", "lent": []}  # A restored Allod does not know those who joined after its backup.
+    if answer["state"] == "paused" and may_keep(state, person, answer.get("paused", [])):
+        state.execute("INSERT OR IGNORE INTO parked VALUES (?)", [person])
+        return set_active(person, False)
+    loans = [loan for loan in answer["lent"] if loan["record"] == "contact/me"]
     lent = {name: value for loan in loans for name, value in loan["fields"].items() if isinstance(value, str)}
     contact = {name: " ".join(value.replace("\0", " ").split())[:250] for name, value in lent.items()}
     times = [loan.get(name) for loan in loans for name in ("ends", "readable_until")]
     ends = [datetime.fromisoformat(at.replace("Z", "+00:00")).timestamp() for at in times if at]
     # The end is noted before the copy is made, so that no copy is ever without one.
     state.execute("INSERT OR IGNORE INTO copy VALUES (?, 0)", [person])
+    state.execute("DELETE FROM origin WHERE person = ?", [person])
     write_party(person, contact)
+    if state.execute("SELECT 1 FROM parked WHERE person = ?", [person]).fetchone():
+        set_active(person, True)
+        state.execute("DELETE FROM parked WHERE person = ?", [person])
     state.execute("UPDATE copy SET until = ? WHERE person = ?", [min(ends, default=None), person])
+    sources = ",".join(f"{loan['grant']} contact/me/{name}" for loan in loans for name in loan["fields"])
+    state.execute("INSERT INTO origin VALUES (?, ?)", [person, sources])
 
 
 def drop_what_ran_out(state):
@@ -159,8 +183,8 @@ def read_feed(state):
 def main():
     state = sqlite3.connect(sys.argv[1], isolation_level=None)
     state.execute("CREATE TABLE IF NOT EXISTS feed (id INTEGER PRIMARY KEY, cursor TEXT)")
-    state.execute("CREATE TABLE IF NOT EXISTS copy (person TEXT PRIMARY KEY, until REAL)")
-    state.execute("CREATE TABLE IF NOT EXISTS postponed (person TEXT PRIMARY KEY)")
+    for table, more in {"copy": ", until REAL", "origin": ", sources TEXT", "postponed": "", "parked": ""}.items():
+        state.execute(f"CREATE TABLE IF NOT EXISTS {table} (person TEXT PRIMARY KEY{more})")
     print("following the feed", flush=True)
     while True:
         for work in (drop_what_ran_out, follow_postponed, read_feed):

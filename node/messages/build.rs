@@ -5,7 +5,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 24] = [
+const OF_COMPUTERS: [&str; 26] = [
     "buying",
     "buying.page",
     "collect",
@@ -24,10 +24,12 @@ const OF_COMPUTERS: [&str; 24] = [
     "payments",
     "reach",
     "recipients.shop",
+    "restore_key",
     "review",
     "selling",
     "selling.page",
     "staff",
+    "starting",
     "store",
     "threads.computer",
 ];

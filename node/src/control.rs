@@ -190,6 +190,7 @@ mod contract {
             "get /v1/systems",
             "post /v1/systems",
             "post /v1/systems/{name}/remove",
+            "post /v1/systems/{name}/webhook",
             "post /v1/peers/{name}/invoices",
             "post /v1/peers/{name}/records",
             "get /v1/openapi.json",

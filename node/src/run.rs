@@ -20,7 +20,10 @@ use std::{
     time::Duration,
 };
 
-use allod_company::gateway::{self, listener::Listener};
+use allod_company::gateway::{
+    self,
+    listener::{Listener, Reloads},
+};
 use allod_core::{
     computer::COMPUTER,
     event_buffer::EventBuffer,
@@ -61,7 +64,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     step::{command, store::StoreFault},
 };
-use futures::future::OptionFuture;
+use futures::future::{Either, OptionFuture};
 use serde_json::json;
 use tokio::{
     runtime::Handle,
@@ -102,6 +105,7 @@ pub struct Daemon {
     serving: JoinHandle<()>,
     /// The gateway's URL and its server, if there is one.
     gateway: Option<(String, JoinHandle<()>)>,
+    reloads: Arc<Reloads>,
     background: Background,
     /// `None` on a local store.
     takeover: Option<Takeover>,
@@ -232,6 +236,7 @@ impl Daemon {
             }
         };
         let (router, state) = crate::control::router(Arc::clone(&node), page.clone());
+        let reloads = state.kept();
         let gateway = gateway.map(|listener| {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
             (url, tokio::spawn(gateway::server::serve(listener, state, router.clone())))
@@ -251,7 +256,7 @@ impl Daemon {
         if takeover.is_none() {
             node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
         }
-        Ok(Self { node, page, end, network, serving, gateway, background, takeover, home_watch })
+        Ok(Self { node, page, end, network, serving, gateway, reloads, background, takeover, home_watch })
     }
 
     /// The node.
@@ -336,7 +341,7 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     }
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been acknowledged.
     let daemon = Daemon::start(parts).await?;
-    let signals = Signals::listen()
+    let farewell = farewell(&daemon)
         .map_err(|error| NodeRefusal::Internal { what: format!("no signals can be listened to: {error}") })?;
     // Reading the store's files and checking the passphrase used memory that is free again.
     process::give_back_memory();
@@ -352,10 +357,19 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     service::report_ready();
     tracing::info!("ready");
-    let ended = daemon.until(signals.farewell()).await;
+    let ended = daemon.until(farewell).await;
     telling.iter().chain(&speaking).for_each(JoinHandle::abort);
     warning.abort();
     ended
+}
+
+/// Listens for the signal that stops the node. A person's node has nothing to reload, so every SIGHUP stops it.
+fn farewell(daemon: &Daemon) -> io::Result<impl Future<Output = Farewell> + use<>> {
+    let (signals, reloads) = (Signals::listen()?, Arc::clone(&daemon.reloads));
+    Ok(match daemon.node.settings.kind {
+        KindWord::Vendor => Either::Left(signals.farewell_of_server(async move || reloads.order())?),
+        _ => Either::Right(signals.farewell()),
+    })
 }
 
 /// Warns once, as soon as a peer is known to have seen a newer state of this home.

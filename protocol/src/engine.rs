@@ -16,6 +16,7 @@ mod blame;
 mod boxes;
 mod census;
 mod command;
+mod denials;
 mod dialling;
 mod first_word;
 #[cfg(test)]
@@ -148,6 +149,7 @@ struct Live {
     settings: Settings,
     sessions: Sessions,
     dialler: Dialler,
+    denials: denials::Denials,
     keeper: Keeper,
     pairings: Pairings,
     waits: Waits,
@@ -231,6 +233,7 @@ impl Engine {
             sessions: Sessions::new(settings.kind),
             settings,
             dialler,
+            denials: denials::Denials::default(),
             keeper: Keeper::new(now.running),
             pairings: Pairings::default(),
             waits: Waits::default(),
@@ -416,6 +419,7 @@ impl Live {
                 if erase_unconfirmed(tx, &relationship, tx.now)? {
                     continue;
                 }
+                self.denials.take_up(tx, relationship.id)?;
                 if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
                     self.dialler.want(relationship.id, tx.now.running);
                 }

@@ -22,6 +22,8 @@ pub mod platform;
 pub(crate) mod postings;
 pub mod relationship;
 pub(crate) mod relationship_life;
+pub mod restore_key;
+pub(crate) mod unrecognised;
 pub(crate) mod unreviewed;
 pub(crate) mod watch_event;
 pub(crate) mod whereabouts;

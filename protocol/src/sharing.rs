@@ -6,6 +6,7 @@ pub mod api_keys;
 pub mod ask;
 pub mod ask_everybody;
 pub mod audit;
+pub mod calls;
 pub mod cell;
 pub mod clauses;
 pub(crate) mod delivery;

@@ -70,6 +70,8 @@ pub struct Plan {
     pub customers: Option<usize>,
     /// Their binary, if it is another than the company's.
     pub customers_exe: Option<PathBuf>,
+    /// The binary from which `update` begins.
+    pub older_exe: Option<PathBuf>,
     /// The one attack of `hostile` to make, instead of all.
     pub attack: Option<String>,
     /// What could not be done here, and why.

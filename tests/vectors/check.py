@@ -353,6 +353,9 @@ def protocol_extras(check, file, _):
         if case["outcome"] == "read" and case["number"] == 3:
             signed = extra["domain"].encode() + un(file["tag"]) + b"\1" + u64(extra["until"])
             check.same(name, verifies(un(extra["key"]), b"allod/domain/1", signed, un(extra["signature"])), True)
+        if case["outcome"] == "read" and case["number"] == 29:
+            signed = un(file["tag"]) + b"\1" + un(file["log"])
+            check.same(name, verifies(un(extra["key"]), b"allod/restore/1", signed, un(extra["signature"])), True)
     for case in file["cases"]:
         check.refused(case["name"], case["outcome"], read, case)
 

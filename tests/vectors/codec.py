@@ -614,6 +614,7 @@ EXTRAS = {
     23: Extra((1, 2), Many(Struct(market=STRING, name=ID)), _is_box_list),
     25: Extra((5, 7), Many(Struct(name=STRING, site=STRING, selectors=Many(U16))), _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
+    29: Extra((2,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
 }
 
 

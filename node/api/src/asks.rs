@@ -53,7 +53,7 @@ operations! {
         terms: Option<String>,
     } -> AskedJson;
 
-    /// Asks both ways.
+    /// Asks both ways. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/asks" ListAsks {
         /// Whether an ask came in or went out.
         #[schema(value_type = Option<AskDirectionSchema>)]

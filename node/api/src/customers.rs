@@ -38,6 +38,8 @@ operations! {
         /// Parts of a name or a customer number, or beginnings of words in the company's own contact record. With a
         /// purpose, also whole words of lent values.
         search: Option<String>,
+        /// Answers without waiting until a large company is read after a start. The answer may then be `partial`.
+        so_far: bool,
     } -> CustomerTableJson;
 
     /// The order of this shard's table, by which a node merges the tables of all shards. It counts no use.
@@ -47,10 +49,15 @@ operations! {
         after: Option<usize>,
         /// How many rows are wanted. None by default.
         first: Option<usize>,
+        /// As in `GET /v1/customers`.
+        so_far: bool,
     } -> CustomerOrderJson;
 
     /// What customers did last, and what waits for the company. It holds no lent value, and counts no use.
-    GET "/v1/customers/news" ShowCustomerNews -> CustomerNewsJson;
+    GET "/v1/customers/news" ShowCustomerNews {
+        /// As in `GET /v1/customers`.
+        so_far: bool,
+    } -> CustomerNewsJson;
 
     /// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
     GET "/v1/shards" ListShards -> ShardsJson;
@@ -169,6 +176,8 @@ json_structs! {
         found: usize,
         /// How many of them have never connected.
         unconnected: usize,
+        /// Not all customers are read yet, so some may be missing from the rows and the counts.
+        partial?: bool,
         /// All purposes that any customer lends for.
         purposes: Vec<String>,
     }
@@ -185,6 +194,8 @@ json_structs! {
         found: usize,
         /// How many of them have never connected.
         unconnected: usize,
+        /// Not all customers are read yet, so some may be missing from the order and the counts.
+        partial?: bool,
         /// All purposes that any of its customers lends for.
         purposes: Vec<String>,
         /// When the customer of each wanted row did something last, in milliseconds since 1970, or else 0.
@@ -211,6 +222,8 @@ json_structs! {
 
     /// What customers did last, and what waits for the company.
     pub struct CustomerNewsJson {
+        /// Not all customers are read yet, so some may be missing from the counts and from what waits.
+        partial?: bool,
         /// How many customers have not left.
         connected: usize,
         /// How many lend something.

@@ -1,6 +1,7 @@
 //! Domain proofs, which a company publishes and a person's node checks.
 
 pub use allod_protocol::step::command::DomainState;
+use allod_protocol::step::command::RestoreCheckView;
 
 use crate::{DoneJson, Items, PeerJson, Time, Word};
 
@@ -36,16 +37,35 @@ json_structs! {
         /// When the domain last named the key.
         checked: Option<Time>,
     }
+
+    /// The domain that can end the pause after a company's restore, or that has ended it in the last 30 days.
+    pub struct RestoreCheckJson from check: RestoreCheckView {
+        /// The one that the company had proven before the restore.
+        domain: String,
+        /// When it confirmed the restore. It is null while the pause lasts.
+        confirmed: Option<Time>,
+    }
+}
+
+/// Formats a name with the registered domain first, so that `bank.example.thief.example` does not read as the bank's.
+fn site(name: &str) -> String {
+    match allod_formats::text::registered_domain(name).filter(|registered| *registered != name) {
+        Some(registered) => format!("{registered} ({name})"),
+        None => name.to_owned(),
+    }
+}
+
+impl RestoreCheckJson {
+    /// The domain as a person is shown it.
+    pub fn site(&self) -> String {
+        site(&self.domain)
+    }
 }
 
 impl DomainJson {
-    /// Formats the name with the registered domain first, so that `bank.example.thief.example` does not read as the
-    /// bank's.
+    /// The name as a person is shown it.
     pub fn site(&self) -> String {
-        match allod_formats::text::registered_domain(&self.name).filter(|registered| *registered != self.name) {
-            Some(registered) => format!("{registered} ({})", self.name),
-            None => self.name.clone(),
-        }
+        site(&self.name)
     }
 
     /// Returns the message id for its state. An unchecked domain has none, since showing it would make it look
@@ -75,6 +95,16 @@ json_structs! {
         state: Word<DomainState> as String,
         /// The file that is published names the key, but lists other addresses than `file` does, or none.
         is_outdated: bool,
+        /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is published.
+        restore?: Option<RestoreKeyJson>,
+    }
+
+    /// The key of our newest restore.
+    pub struct RestoreKeyJson {
+        /// When the restore was made.
+        at: Time,
+        /// The domain named the key when it last answered this node.
+        is_published: bool,
     }
 
     /// A peer whose proof is gone.

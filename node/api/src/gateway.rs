@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use crate::{
     AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, MessageJson, MessagesJson,
     OpenRightJson, OwnOfferJson, PairingJson, PairingState, QuoteRequest, Raw, RightPartRequest, Routing::*,
-    SellingSubject::*, Time, WaitingForJson, Word, to_texts,
+    SellingSubject::*, Time, WaitingForJson, to_texts,
 };
 
 operations! {
@@ -126,7 +126,7 @@ operations! {
     GET "/v1/people/{person}/messages" GatewayListMessages[person] { limit: Option<usize>, after: Option<String> }
         -> MessagesJson, routing = Customer;
 
-    /// Sends plain text to one person. Each call that succeeds sends another. Advertising needs their separate yes.
+    /// Sends plain text to one person. Advertising needs their separate yes.
     POST "/v1/people/{person}/messages" GatewaySendMessage[person](#[schema(max_length = 2048)] text: String)
         -> MessageJson, routing = Customer;
 
@@ -154,7 +154,7 @@ operations! {
         wait: Option<u64>,
     } -> IntentsJson, routing = Selling(Wishes);
 
-    /// Answers a wish with a quote, of which a company may make three. Each call that succeeds makes another.
+    /// Answers a wish with a quote, of which a company may make three.
     #[serde(transparent)]
     POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
 
@@ -185,6 +185,27 @@ json_structs! {
     }
 }
 
+json_enums! {
+    /// How things stand with a customer. `paused`: the company was restored, and her values are not back yet.
+    /// `restored`: they are, but what the company gives her is still on hold. `frozen`: two copies claim to be one
+    /// side, and nothing is shared. `closed`: one side has ended the relationship.
+    pub enum PersonState { Paired, Paused, Restored, Frozen, Closed }
+}
+
+impl PersonState {
+    #[must_use]
+    pub const fn of(state: PeerState, is_paused: bool) -> Self {
+        match state {
+            _ if is_paused => Self::Paused,
+            PeerState::Paired => Self::Paired,
+            PeerState::Restored => Self::Restored,
+            PeerState::Frozen => Self::Frozen,
+            // The feed lists nobody whose pairing is pending.
+            PeerState::Closed | PeerState::Pending => Self::Closed,
+        }
+    }
+}
+
 /// A page of a listing of the whole company.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = Page)]
@@ -207,8 +228,8 @@ json_structs! {
         person: String,
         /// The company's own number for this customer. Several people may share one.
         customer: Option<String>,
-        /// `paired`, `frozen`, `restored` or `closed`.
-        state: Word<PeerState> as String,
+        #[schema(inline)]
+        state: PersonState,
     }
 
     /// Somebody whose loans, values, requests or state changed.
@@ -246,15 +267,27 @@ json_structs! {
     pub struct PersonJson {
         person: String,
         customer: Option<String>,
-        /// `paired`, `frozen`, `restored` or `closed`.
-        state: Word<PeerState> as String,
+        #[schema(inline)]
+        state: PersonState,
         /// A copy must hold nothing else.
         lent: Vec<LentRecordJson>,
+        /// While `state` is `paused`: the loans that are not known to have ended. A copy of their fields may be kept,
+        /// unused, until the `readable_until` that came with it. Any other copy must be dropped.
+        paused?: Vec<PausedLoanJson>,
         /// Present if values were left out, because the person lends more than 16 MiB.
         cut?: bool,
         /// With `read:AgeVerification`: the company's own checks of this person, newest first. Whatever `lent` says
         /// about an age is the person's word.
         checked?: Option<Vec<AgeCheckJson>>,
+    }
+
+    /// A loan whose values a restore keeps away for now.
+    #[schema(as = PausedLoan)]
+    pub struct PausedLoanJson {
+        grant: String,
+        purpose: String,
+        /// What it lends, such as `contact/me/city`.
+        paths: Vec<String>,
     }
 
     /// What is handed to a recipient.

@@ -35,7 +35,7 @@ operations! {
         as_lent: bool,
     } -> Items<FieldJson>;
 
-    /// Every grant and its state.
+    /// Every grant and its state. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/grants" ListGrants {
         /// Whether we gave a grant or hold it.
         #[schema(value_type = Option<DirectionSchema>)]
@@ -57,7 +57,7 @@ operations! {
     /// Takes a grant back, durably, before it answers.
     POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson;
 
-    /// How what is lent was used.
+    /// How what is lent was used. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/used" ListUses {
         since: Option<String>,
         peer: Option<String>,

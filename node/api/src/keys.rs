@@ -34,6 +34,14 @@ operations! {
         webhook: Option<String>,
     } -> AddedSystemJson;
 
+    /// Changes the address or the secret of a system's webhook, or gives it one. No notification is lost by that.
+    POST "/v1/systems/{name}/webhook" ChangeWebhook[name] {
+        /// The new address.
+        url: Option<String>,
+        /// Whether to draw a new secret. The former one then signs too, for 24 hours.
+        new_secret: bool,
+    } -> ChangedWebhookJson;
+
     /// Removes a system with its keys, which declares that its copies are gone.
     POST "/v1/systems/{name}/remove" RemoveSystem[name] -> DoneJson;
 }
@@ -62,6 +70,15 @@ json_structs! {
         system: String,
         /// It signs the webhooks, and is shown this once.
         webhook_secret?: Option<String>,
+    }
+
+    /// A webhook that was changed.
+    pub struct ChangedWebhookJson {
+        system: String,
+        /// Present if a secret was drawn. It is shown this once.
+        webhook_secret?: Option<String>,
+        /// Present if that replaced another, which signs too until then.
+        former_secret_until?: Option<Time>,
     }
 
     /// A program that keeps copies, and how far it has followed the feed.

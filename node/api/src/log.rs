@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use crate::{Items, Time};
 
 operations! {
-    /// All that passed, newest last.
+    /// All that passed, newest last. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/log" ReadLog {
         peer: Option<String>,
         /// RFC 3339

@@ -28,6 +28,8 @@ states! {
         Current = "current",
         Behind = "behind",
         Filling = "filling",
+        /// It is left alone until the company has reviewed a restore.
+        Unreviewed = "unreviewed",
         Down = "down",
     }
 }
@@ -35,7 +37,7 @@ states! {
 json_structs! {
     /// How the mirror is doing.
     pub struct MirrorJson {
-        /// `filling`, `current`, `behind` or `down`.
+        /// `filling`, `current`, `behind`, `unreviewed` or `down`.
         state: Word<MirrorState> as String,
         /// The people whose rows may be out of date. Counting stops at 100,000.
         due: u64,

@@ -4,13 +4,13 @@ use allod_formats::time_text;
 use allod_protocol::{
     model::value::Type,
     operations::dealings::Dealings,
-    step::command::{Concern, DoubtView, PeerState, PeerView, Untold, Via},
+    step::command::{Concern, DoubtView, PeerState, PeerView, Unrecognised, Untold, Via},
     wire::body::NodeKind,
 };
 
 use crate::{
-    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson, RevokedJson,
-    Time, ToldJson, Word, convert_all,
+    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson,
+    RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
 };
 
 operations! {
@@ -98,6 +98,7 @@ json_structs! {
         /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
         words?: Vec<String>,
         domain?: Option<DomainJson> = None,
+        restore_check?: Option<RestoreCheckJson>,
         since: Time,
         online: bool,
         /// `direct` or `market`: the way that its connection takes. It is null while there is none.
@@ -136,6 +137,9 @@ json_structs! {
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
         untold?: Option<UntoldJson>,
+        /// What answers in its place keeps saying that it does not know this node, as after a restore from an older
+        /// backup. Anybody there could say so: nothing has ended, and this node keeps calling.
+        unrecognised?: Option<UnrecognisedJson>,
     }
 }
 
@@ -146,10 +150,10 @@ impl PeerJson {
         self.online || self.next_visit.is_some()
     }
 
-    /// Whether it is a company that the node tried and failed to reach.
+    /// Whether it is a company that the node tried and failed to reach, and that probably still knows it.
     #[must_use]
     pub fn is_missed(&self) -> bool {
-        self.kind.is(NodeKind::Vendor) && !self.online && self.last_problem.is_some()
+        self.kind.is(NodeKind::Vendor) && !self.online && self.last_problem.is_some() && self.unrecognised.is_none()
     }
 }
 
@@ -206,6 +210,17 @@ json_structs! {
         since: Time,
         /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
         readable_until: Option<Time> = Time::unless_never(untold.readable_until),
+    }
+
+    /// What is at stake with a company that may have lost the relationship.
+    pub struct UnrecognisedJson from notice: Unrecognised {
+        since: Time,
+        /// Whether anything is lent to it.
+        has_loans: bool,
+        /// Whether a rights request to it is open.
+        has_request: bool,
+        /// A peer that calls itself the same, and was paired after this one was last heard.
+        successor?: Option<String>,
     }
 
     /// What changed.

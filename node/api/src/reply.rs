@@ -63,8 +63,8 @@ json_structs! {
         peer: String,
         /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
         state: Word<Delivery> as String,
-        /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
-        /// last three never go out.
+        /// Why it is queued: `offline`, `unanswered`, `unrecognised`, `suspended`, `paused`, `contested`, `older_copy`
+        /// or `forked`. The last three never go out.
         because?: Option<Word<Hindrance>> as Option<String>,
     }
 }

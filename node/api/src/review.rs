@@ -13,7 +13,7 @@ operations! {
     GET "/v1/review" ShowReview -> ReviewJson;
 
     /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says that their list is
-    /// complete.
+    /// complete. `mirror` and `gifts` let those go on, and `all` does all of this.
     POST "/v1/review/{id}/approve" ApproveReview[id] -> ReviewJson;
 }
 
@@ -29,13 +29,20 @@ json_structs! {
         logins?: Vec<LoginJson>,
         /// The counter codes that are off.
         codes: Vec<ReviewCodeJson>,
+        /// Present while the mirror's database is left alone.
+        mirror?: bool = waiting.mirror,
+        /// Present while invoices, and all else that customers are given or lent, are on hold.
+        gifts?: bool = waiting.gifts,
+        /// How many customers are back, on the shards that were restored in the last 30 days.
+        customers?: Option<CustomersBackJson> = None,
     }
 }
 
 impl ReviewJson {
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.systems.is_none() && self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty()
+        let are_all_on = self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty();
+        are_all_on && self.systems.is_none() && !self.mirror && !self.gifts
     }
 
     /// Adds what waits on other shards.
@@ -49,12 +56,30 @@ impl ReviewJson {
             self.systems = self.systems.or(theirs.systems);
             self.keys.extend(theirs.keys);
             self.codes.extend(theirs.codes);
+            self.mirror |= theirs.mirror;
+            self.gifts |= theirs.gifts;
+            self.customers =
+                self.customers.into_iter().chain(theirs.customers).reduce(|one, other| CustomersBackJson {
+                    restored: one.restored.max(other.restored),
+                    back: one.back.saturating_add(other.back),
+                    away: one.away.saturating_add(other.away),
+                });
         }
         self
     }
 }
 
 json_structs! {
+    /// How far a company has come since a restore. A frozen relationship is in neither count.
+    pub struct CustomersBackJson {
+        /// When the backup was restored.
+        restored: Time,
+        /// The customers with whom everything flows again, in both directions.
+        back: u64,
+        /// Those who have not been heard, whose values are paused, or whose invoices are on hold.
+        away: u64,
+    }
+
     /// A key that is off.
     #[derive(PartialEq)]
     pub struct ReviewKeyJson from key: ApiKey {

@@ -27,11 +27,7 @@ pub fn routes() -> Routes {
         "grants",
         [
             grant,
-            grants = |ListGrants { direction, peer, limit, after }| Ok(view::Grants {
-                direction,
-                peer,
-                page: page(limit, after)?
-            }),
+            grants,
             preview,
             grant_detail,
             revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
@@ -57,6 +53,15 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let lease = request.lease_s.map(Duration::from_secs);
     let command = || command::Grant { lending: lending.clone(), lease };
     Ok(crate::terms::lend(&api, loan, lending.terms.clone(), &lending.selectors, command).await?.into())
+}
+
+async fn grants(api: Api, ListGrants { direction, peer, limit, after }: ListGrants) -> Reply<Items<GrantJson>> {
+    let page = page(limit, after)?;
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && peer.is_none() {
+        return Ok(Items::of(crate::listings::page(&api, view::stepwise::Grants(direction), page).await?));
+    }
+    api.answer(view::Grants { direction, peer, page }).await
 }
 
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
@@ -116,6 +121,10 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
     let since = read_optional_time(&request.since)?;
     let mut page = page(request.limit, request.after)?;
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && peer.is_none() {
+        return Ok(Items::of(crate::listings::page(&api, view::stepwise::Used(since), page).await?));
+    }
     if let Some(since) = since.filter(|_| page.after.is_none()) {
         // The list is in order of time, and its cursor counts the lines to skip.
         let all = api.output(view::Used { peer: peer.clone(), page: Page::ALL }).await?;
@@ -126,6 +135,12 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
 
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
     match (request.path, request.peer) {
+        #[cfg(not(target_arch = "wasm32"))]
+        (Some(path), None) if api.is_company() => {
+            let mut grants = crate::listings::all(&api, view::stepwise::Access(field_path(&path)?)).await?;
+            grants.sort_by_key(|grant| grant.from);
+            Ok(Items::all(grants))
+        }
         (Some(path), None) => api.answer(view::AccessField { path: field_path(&path)? }).await,
         (None, peer @ Some(_)) => api.answer(view::Grants { direction: None, peer, page: Page::ALL }).await,
         _ => Err(bad_parameter("path", "or else \"peer\" is needed, and not both")),

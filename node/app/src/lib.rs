@@ -24,6 +24,8 @@ mod grants;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod imports;
 pub mod index;
+#[cfg(not(target_arch = "wasm32"))]
+mod listings;
 mod log;
 pub mod market_backup;
 pub mod markets;

@@ -54,17 +54,29 @@ fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
 
 async fn log(api: Api, ReadLog { peer, since, limit, after }: ReadLog) -> Reply<Items<EntryJson>> {
     let (since, page) = (read_optional_time(&since)?, page(limit, after)?);
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && peer.is_none() {
+        return Ok(entries(crate::listings::page(&api, view::stepwise::Log(since), page).await?));
+    }
     Ok(entries(api.output(view::Log { peer, since, page }).await?))
 }
 
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     let (peer, skip) = (request.peer, request.skip.unwrap_or(0));
     let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && peer.is_none() {
+        return Ok(entries(crate::listings::latest(&api, skip, limit).await?));
+    }
     Ok(entries(api.output(view::Latest { peer, skip, limit }).await?))
 }
 
 async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {
-    let verified = api.output(view::Verify { peer }).await?;
+    let verified = match peer {
+        #[cfg(not(target_arch = "wasm32"))]
+        None if api.is_company() => crate::listings::verify(&api).await?,
+        peer => api.output(view::Verify { peer }).await?,
+    };
     let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
     let heads = verified.heads.into_iter().map(|(log, seq, hash)| (log, HeadJson { seq, hash })).collect();
     Ok(VerifiedJson { ok: verified.ok, entries: verified.entries, gaps, gaps_of, heads })

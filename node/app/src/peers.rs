@@ -20,6 +20,9 @@ use crate::{
     server::{Api, Reply, Routes},
 };
 
+/// A company may have too many for one step, in which nobody else would be served.
+const PEERS_PER_STEP: usize = 100;
+
 pub fn routes() -> Routes {
     routes!(
         "peers",
@@ -48,7 +51,7 @@ pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
     let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
     let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
     let is_elsewhere = peer.last_problem.is_some() && !is_here || !peer.other_markets.is_empty();
-    is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
+    is_missed && peer.unrecognised.is_none() && is_elsewhere && !any_is_open_to_all(&peer.addresses)
 }
 
 pub fn domain_json(Standing { domain, key, state, checked, .. }: Standing) -> DomainJson {
@@ -64,9 +67,7 @@ pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
 }
 
 async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
-    /// A shard has too many for one step, in which nobody else would be served.
-    const PEERS_PER_STEP: usize = 100;
-    if api.host.shard.is_none() {
+    if !api.is_company() {
         return Ok(api.output(command::Peers {}).await?.into_iter().map(|peer| peer_json(&api, peer)).collect());
     }
     let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
@@ -82,9 +83,14 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
 }
 
 async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
-    let all =
-        api.output(AllUntold).await?.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
-    Ok(all.collect())
+    let all = match api.host.kind {
+        #[cfg(not(target_arch = "wasm32"))]
+        allod_core::kind::KindWord::Vendor => {
+            crate::listings::all(&api, view::stepwise::Untold).await?.into_iter().collect()
+        }
+        _ => api.output(AllUntold).await?,
+    };
+    Ok(all.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() }).collect())
 }
 
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
@@ -107,6 +113,21 @@ async fn peer_customer(api: Api, SetPeerCustomer { name, customer }: SetPeerCust
 }
 
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && request.peer.is_none() {
+        let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
+        loop {
+            let page = api.output(command::SomePeers { after, limit: PEERS_PER_STEP }).await?;
+            after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
+            for peer in page {
+                let synced = api.find(command::Sync { peer: Some(peer.id.long()) }).await?;
+                peers.extend(synced.into_iter().flatten().map(|peer| peer_json(&api, peer)));
+            }
+            if after.is_none() {
+                return Ok(Items::all(peers));
+            }
+        }
+    }
     Ok(api.output(command::Sync { peer: request.peer }).await?.into_iter().map(|peer| peer_json(&api, peer)).collect())
 }
 

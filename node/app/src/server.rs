@@ -18,7 +18,7 @@ mod rules;
 
 use std::{
     path::{Path, PathBuf},
-    sync::{Arc, Mutex},
+    sync::{Arc, Mutex, Weak},
 };
 
 use allod_api::LOGIN_HEADER;
@@ -38,7 +38,10 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::platform::Platform,
-    step::command::{Answer, AnyCommand, Command, Listing, Page},
+    step::{
+        command::{Answer, AnyCommand, Command, Listing, Page},
+        task::Rider,
+    },
 };
 use axum::{
     extract::FromRequestParts,
@@ -51,6 +54,7 @@ pub use self::{
     hooks::Hooks,
     input::{Parameters, bad_parameter, page},
     routes::{Answers, Reply, Routes, forward},
+    rules::{ID as ID_PATTERN, NAME as NAME_PATTERN},
 };
 
 /// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
@@ -90,16 +94,19 @@ pub struct Api {
     kept: Arc<Mutex<Extensions>>,
     /// The employee or the key whose request it serves.
     actor: Option<Actor>,
+    /// What each of its changes also writes. It is weak, since work that the request starts may outlast it.
+    rider: Option<Weak<dyn Rider>>,
 }
 
 impl Api {
     pub fn new(host: Host) -> Self {
-        Self { host: Arc::new(host), kept: Arc::default(), actor: None }
+        Self { host: Arc::new(host), kept: Arc::default(), actor: None, rider: None }
     }
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         let command = self.actor.iter().cloned().fold(command.erase(), AnyCommand::by);
+        let command = self.rider.iter().filter_map(Weak::upgrade).fold(command, AnyCommand::riding);
         typed(self.system().run_erased(command).await?)
     }
 
@@ -208,7 +215,7 @@ impl FromRequestParts<Self> for Api {
             }
             (actor, _) => actor.cloned(),
         };
-        Ok(Self { actor, ..api.clone() })
+        Ok(Self { actor, rider: parts.extensions.get().cloned(), ..api.clone() })
     }
 }
 

@@ -59,5 +59,8 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
     } else if own.is_outdated {
         notice("domain-own-outdated");
     }
+    if let Some(restore) = &own.restore {
+        notice(if restore.is_published { "restore-key-published" } else { "restore-key-missing" });
+    }
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! The commands `keys` and `systems`.
 
 use allod_api::{
-    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem,
-    ShowStatus, SystemJson,
+    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson, ListKeys,
+    ListSystems, RemoveKey, RemoveSystem, ShowStatus, SystemJson,
 };
 use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
 use clap::Subcommand;
@@ -22,7 +22,8 @@ commands! {
     Keys(ListingArgs<KeyAction>) => keys,
         Notes::items::<KeyJson>().or::<AddedKeyJson>("add").example("allod keys add site --scope connect");
     Systems(ListingArgs<SystemAction>) => systems,
-        Notes::items::<SystemJson>().or::<AddedSystemJson>("add").example("allod systems add crm");
+        Notes::items::<SystemJson>().or::<AddedSystemJson>("add").or::<ChangedWebhookJson>("webhook")
+            .example("allod systems add crm");
 }
 
 #[derive(Subcommand)]
@@ -40,6 +41,9 @@ pub enum KeyAction {
     },
     Remove {
         key: String,
+        // Nothing is asked, since a leaked key must end at once. Scripts pass this to every command that removes.
+        #[command(flatten)]
+        _consent: Consent,
     },
 }
 
@@ -58,7 +62,7 @@ async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
                 None => say_with_try("keys-added-nowhere"),
             }
         }
-        Some(KeyAction::Remove { key }) => {
+        Some(KeyAction::Remove { key, .. }) => {
             let KeyJson { key, name, .. } = session.answer(RemoveKey::new(key)).await?;
             say(msg!("keys-removed", key, name))
         }
@@ -85,6 +89,13 @@ pub enum SystemAction {
         #[arg(long, value_name = "URL")]
         webhook: Option<String>,
     },
+    Webhook {
+        name: String,
+        #[arg(long, required_unless_present = "new_secret")]
+        url: Option<String>,
+        #[arg(long)]
+        new_secret: bool,
+    },
     Remove {
         name: String,
         #[command(flatten)]
@@ -101,6 +112,17 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             let Some(secret) = added.webhook_secret else { return Ok(()) };
             say("systems-added-secret")?;
             print(&secret)
+        }
+        Some(SystemAction::Webhook { name, url, new_secret }) => {
+            let is_moved = url.is_some();
+            let changed = session.answer(ChangeWebhook { name, url, new_secret }).await?;
+            if is_moved {
+                say(msg!("systems-webhook-moved", name = changed.system))?;
+            }
+            let Some(secret) = changed.webhook_secret else { return Ok(()) };
+            say("systems-added-secret")?;
+            print(&secret)?;
+            changed.former_secret_until.map_or(Ok(()), |until| say(msg!("systems-webhook-overlap", until)))
         }
         Some(SystemAction::Remove { name, consent }) => {
             let known = session.call(ListSystems::new()).await?.items;

@@ -406,6 +406,7 @@ pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
         (Some(Delivery::Kept), _) => "revoke-kept",
         (_, Some(Hindrance::OlderCopy)) => return say_with_try(msg!("revoke-untold", ..facts)),
         (_, Some(Hindrance::Contested)) => return say_with_try(msg!("told-contested", ..facts)),
+        (_, Some(Hindrance::Unrecognised)) => return say_with_try(msg!("unrecognised-revoked", ..facts)),
         (_, Some(Hindrance::Unanswered)) => "revoke-unanswered",
         _ => "revoke-away",
     };

@@ -105,6 +105,8 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
         events.forget_ready();
+        // A large company lists customer by customer, with a dot in its cursors. A new entry can then be on any page.
+        cursor.take_if(|cursor| cursor.contains('.'));
     }
 }
 
@@ -114,7 +116,8 @@ fn show_line(entry: &EntryJson) -> Done {
 }
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
-    let json = session.json(VerifyLogs::new().peer(peer)).await?;
+    // A large company has a million signatures to check.
+    let json = session.json_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE).await?;
     let answer: VerifiedJson = answers::read(&json)?;
 
     if is_json() {

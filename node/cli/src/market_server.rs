@@ -1,9 +1,12 @@
 //! The commands `market serve`, `ban`, `link` and `unlink`.
 
-use std::{io::ErrorKind, net::SocketAddr, sync::Arc, time::Duration};
+use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
 use allod_api::Items;
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::{
+    computer::tls::Certificate,
+    failure::{Failure, NodeRefusal},
+};
 use allod_home::logging;
 use allod_market::{
     Ban, Carried, Config, Internet, LinkState, Market, MarketError, Operator,
@@ -11,7 +14,7 @@ use allod_market::{
 };
 use allod_platform::{
     home::HomeError,
-    service,
+    process, service,
     signals::{Farewell, Signals},
 };
 use allod_protocol::model::{
@@ -57,6 +60,10 @@ pub struct Serve {
     url: String,
     #[arg(long, value_name = "IP:PORT")]
     listen: SocketAddr,
+    #[arg(long, value_name = "FILE", requires = "tls_key")]
+    tls_cert: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", requires = "tls_cert")]
+    tls_key: Option<PathBuf>,
     #[arg(long, value_name = "T", default_value = "10m")]
     round: String,
     #[arg(long, value_name = "MIB", default_value_t = 16_384, value_parser = clap::value_parser!(u32).range(1..))]
@@ -104,10 +111,15 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
     let category = |text: &String| {
         Category::parse(text).ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
     };
+    if args.tls_key.is_some() {
+        // The certificate's key must not reach a core dump.
+        process::keep_out_others().map_err(CliError::internal)?;
+    }
     Ok(Config {
         home: session.home.clone(),
         url: address(&args.url)?,
         listen: args.listen,
+        certificate: args.tls_cert.zip(args.tls_key).map(|(chain, key)| Certificate::load(chain, key)).transpose()?,
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         scale: args.scale,
@@ -130,7 +142,13 @@ async fn serve(session: &Session, config: Config) -> Done {
     logging::start();
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
-    let (url, signals) = (config.url.to_string(), Signals::listen().map_err(CliError::internal)?);
+    let (url, certificate) = (config.url.to_string(), config.certificate.clone());
+    let reload = async move || {
+        if let Some(certificate) = &certificate {
+            certificate.reload("market").await;
+        }
+    };
+    let told = Signals::listen().and_then(|signals| signals.farewell_of_server(reload)).map_err(CliError::internal)?;
     let mut market = Market::start(config, Arc::new(Internet)).await.map_err(|error| explain(session, error))?;
     let listen = market.address().to_string();
     let ready = ReadyJson { ready: true, url: &url, listen: &listen };
@@ -138,7 +156,7 @@ async fn serve(session: &Session, config: Config) -> Done {
     let _ = json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
     service::report_ready();
     let farewell = tokio::select! {
-        farewell = signals.farewell() => Some(farewell),
+        farewell = told => Some(farewell),
         () = market.failed() => None,
     };
     service::report_stopping();

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use allod_api::{MirrorJson, MirrorRemovedJson, RemoveMirror, Request, SetMirror, ShowMirror, Text};
+use allod_api::{MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text};
 use allod_client::shards::listed;
 use allod_platform::file::others_can_read;
 use clap::Subcommand;
@@ -64,6 +64,7 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
     say(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
         Some(fault) => say_with_try(msg!("mirror-down", fault, sqlstate = mirror.sqlstate.as_text()))?,
+        None if mirror.state == MirrorState::Unreviewed => say_with_try("mirror-state-unreviewed")?,
         None => say(format!("mirror-state-{}", mirror.state))?,
     }
     if mirror.due > 0 {

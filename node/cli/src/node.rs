@@ -17,7 +17,10 @@ use allod_home::{
 };
 use allod_messages::{Facts, Message, doctor::report};
 use allod_platform::process;
-use allod_protocol::{model::refusal::Code, step::command::NodeKind};
+use allod_protocol::{
+    model::refusal::Code,
+    step::command::{NodeKind, PeerState},
+};
 use allod_store::postgres::PostgresStore;
 use clap::{Args, Subcommand, ValueEnum};
 use itertools::Itertools;
@@ -132,6 +135,9 @@ fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words:
         print(numbered.join(" ").trim_end())?;
     }
     say_apart("init-backup")?;
+    if kind == Kind::Vendor {
+        say_apart("restore-key-init")?;
+    }
     say_apart(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
 }
 
@@ -225,6 +231,7 @@ async fn status(session: &Session, _: NoArgs) -> Done {
         let peers = answers::items(&peers)?;
         print("")?;
         print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
+        peers.iter().filter(|peer| peer.state != PeerState::Closed).try_for_each(shown::say_unrecognised)?;
     }
     Ok(())
 }

@@ -86,6 +86,7 @@ fn online(peer: &PeerJson) -> String {
 fn state(peer: &PeerJson) -> String {
     let state = match peer.state.known() {
         _ if peer.knows_newer => "older",
+        Some(PeerState::Paired) if peer.unrecognised.is_some() => "unrecognised",
         Some(PeerState::Paired) if peer.is_within_reach() && peer.untold.is_some() => "unanswered",
         Some(PeerState::Paired) if !peer.online && peer.next_visit.is_some() => "visited",
         Some(PeerState::Paired) if !peer.online && peer.last_problem.is_some() => "unreached",
@@ -150,8 +151,10 @@ async fn show(session: &Session, name: &str) -> Done {
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
         say_with_try(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
     }
+    shown::say_unrecognised(&peer)?;
     shown::say_untold(&peer.peer, peer.untold.as_ref())?;
     doubts::show(name, &peer.doubts)?;
+    doubts::show_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {
         say_with_try(msg!(plain(&concern.id), count = concern.count, peer = &peer.peer))?;
     }

@@ -1,19 +1,22 @@
 //! The `review` command.
 
 use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
-use allod_protocol::operations::review::SYSTEMS;
+use allod_protocol::{
+    operations::review::{ALL, GIFTS, SYSTEMS},
+    sharing::systems::MIRROR,
+};
 use clap::Args;
 
 use crate::terminal::{
     Done, Session,
     forms::say_with_try,
     notes::Notes,
-    screen::{is_json, say},
+    screen::{is_json, say, say_apart},
 };
 
 commands! {
     Review(ReviewArgs) => review,
-        Notes::json::<ReviewJson>().example("allod review --approve systems");
+        Notes::json::<ReviewJson>().example("allod review --approve all");
 }
 
 #[derive(Args)]
@@ -25,11 +28,17 @@ pub struct ReviewArgs {
 async fn review(session: &Session, args: ReviewArgs) -> Done {
     let request = args.approve.map_or(ShowReview::new().to_call(), |id| ApproveReview::new(id).to_call());
     let waiting = session.answer(request).await?;
-    if waiting.is_empty() { say("review-none") } else { show(&waiting) }
+    if waiting.is_empty() {
+        say("review-none")?;
+    } else {
+        show(&waiting)?;
+    }
+    let Some(customers) = waiting.customers else { return Ok(()) };
+    say_apart(msg!("review-back", back = customers.back, count = customers.back + customers.away))
 }
 
 /// Prints what waits, each with the command that approves it.
-pub fn show(waiting: &ReviewJson) -> Done {
+fn show(waiting: &ReviewJson) -> Done {
     if let Some(systems) = &waiting.systems {
         say_with_try(msg!("review-systems", id = SYSTEMS, count = systems.len(), systems = systems.join(", ")))?;
     }
@@ -37,7 +46,14 @@ pub fn show(waiting: &ReviewJson) -> Done {
     for login in &waiting.logins {
         say_with_try(msg!("review-login", id = &login.login, name = &login.name))?;
     }
-    show_codes(waiting)
+    show_codes(waiting)?;
+    if waiting.mirror {
+        say_with_try(msg!("review-mirror", id = MIRROR))?;
+    }
+    if waiting.gifts {
+        say_with_try(msg!("review-gifts", id = GIFTS))?;
+    }
+    say_apart(msg!("review-all", id = ALL))
 }
 
 pub fn show_keys(waiting: &ReviewJson) -> Done {

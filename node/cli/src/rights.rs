@@ -146,6 +146,7 @@ fn say_sent(answer: &Value, done: &str) -> Done {
         None if sent.told.is_empty() => say(msg!("rights-not-told", ..facts)),
         None => say(msg!("rights-delivered", ..facts)),
         Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => say(msg!("rights-queued", ..facts)),
+        Some(Some(Hindrance::Unrecognised)) => say_with_try(msg!("told-unrecognised", ..facts)),
         Some(_) => say_with_try(msg!("rights-stuck", ..facts)),
     }
 }

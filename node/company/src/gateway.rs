@@ -1,20 +1,24 @@
 //! A company's gateway, through which its own programs reach the node with API keys that have scopes.
 //!
-//! A call passes [`listener`], [`server`], `api_key_check`, `router` and the router of shards before it
-//! reaches its handler.
+//! A call passes [`listener`], [`server`], `access_log`, `api_key_check`, `router`, the router of shards and
+//! `idempotency` before it reaches its handler.
 
+mod access_log;
 pub(crate) mod admin_routes;
 mod api_key_check;
 mod caller;
 mod connect;
 pub(crate) mod connection_limits;
 mod feed;
+mod idempotency;
 pub mod listener;
 mod metrics;
 pub mod open_metrics;
 mod people;
+mod probes;
 mod rights;
 mod router;
+mod schema;
 mod selling;
 pub mod server;
 mod shard_control;

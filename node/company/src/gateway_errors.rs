@@ -1,13 +1,17 @@
-//! Rewrites errors for a company's programs: without the names of customers, and as 503 if a retry may succeed.
+//! Rewrites errors for a company's programs: without names of customers or commands, and as 503 if a retry may succeed.
+
+pub mod advice;
 
 use allod_app::server::ApiError;
 use allod_client::lease;
 use allod_core::failure::{Failure, NodeRefusal};
+use allod_messages::failure::error_json;
 use allod_protocol::model::{
     id::RelationshipId,
     refusal::{Code, Fact, Refusal},
 };
 use axum::{
+    Json,
     http::{HeaderValue, StatusCode, Uri, header},
     response::{IntoResponse, Response},
 };
@@ -24,8 +28,9 @@ pub fn refusal(failure: impl Into<Failure>) -> Response {
 pub fn rewritten(mut response: Response, uri: &Uri) -> Response {
     let Some(failure) = response.extensions_mut().remove::<Failure>() else { return response };
     let mut rewritten = about(failure, uri.path().split('/').find_map(RelationshipId::whole));
-    let closes = response.headers_mut().remove(header::CONNECTION);
-    rewritten.headers_mut().extend(closes.map(|close| (header::CONNECTION, close)));
+    for name in [header::CONNECTION, header::ALLOW] {
+        rewritten.headers_mut().extend(response.headers_mut().remove(&name).map(|value| (name, value)));
+    }
     rewritten
 }
 
@@ -46,12 +51,22 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         }
         replace_peer(&mut failure, &person.long());
     }
-    let (code, mut response) = (failure.code, ApiError(failure).into_response());
-    // It is rewritten only once.
-    response.extensions_mut().remove::<Failure>();
+    let (id, code, mut body) = (failure.id, failure.code, error_json(&failure));
+    advice::reword(&mut body.error);
+    let status = match id {
+        "node-gateway-call-reused" => StatusCode::UNPROCESSABLE_ENTITY,
+        // Programs repeat a call that gets 409, which would never end here.
+        "node-gateway-call-answer-lost" | "node-gateway-call-outdated" => StatusCode::GONE,
+        "node-gateway-call-too-many" => StatusCode::TOO_MANY_REQUESTS,
+        _ => ApiError(failure).into_response().status(),
+    };
+    // The failure is not attached, so it is rewritten only once.
+    let mut response = (status, Json(body)).into_response();
     if is_away {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
         response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from_static(RETRY_AFTER));
+    } else if id == "node-gateway-call-under-way" {
+        response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
     } else if code == Code::Unauthorized {
         response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
     }

@@ -11,6 +11,7 @@ mod feed_query;
 pub mod gateway;
 mod gateway_errors;
 mod give;
+mod idempotency_key;
 pub mod mirror;
 mod own_domain;
 mod recipients;

@@ -23,7 +23,7 @@ use allod_daemon::HasNode;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::{
-        mirror::{DatabaseUrl, ReadMirror, RemoveMirror, SetMirror},
+        mirror::{DatabaseUrl, MirrorView, ReadMirror, RemoveMirror, SetMirror},
         systems::{ListSystems, MIRROR},
     },
 };
@@ -64,10 +64,10 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
     let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.try_out().await?;
-    let other = before.url.filter(|old| !is_same(old, &url));
+    let other = before.url.clone().filter(|old| !is_same(old, &url));
     let setting = async {
         let may_be_left = match &other {
-            Some(old) => leave(old, &before.node, node, are_gone).await.map_err(not_emptied)?,
+            Some(old) => empty(api, old, &before, are_gone).await?,
             None => false,
         };
         database.create().await?;
@@ -84,16 +84,25 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
 /// # Errors
 /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
 async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
-    let (node, worker) = (api.node(), api.kept::<Worker>());
+    let worker = api.kept::<Worker>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
-    let url = before.url.ok_or(Refusal::NoMirror {})?;
+    let url = before.url.as_ref().ok_or(Refusal::NoMirror {})?;
     let removing = async {
-        let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(not_emptied)?;
+        let may_be_left = empty(api, url, &before, are_gone).await?;
         api.run(RemoveMirror { are_gone }).await?;
         Ok(may_be_left)
     };
     paused(api, &mut task, removing).await
+}
+
+/// Empties the database that the mirror leaves. Returns whether copies may be left there.
+async fn empty(api: &Api, url: &DatabaseUrl, mirror: &MirrorView, are_gone: bool) -> Result<bool, Failure> {
+    if mirror.is_unreviewed {
+        // The rows may be those of the home that made the backup, which has the same name there.
+        return if are_gone { Ok(true) } else { Err(Refusal::MirrorUnreviewed {}.into()) };
+    }
+    leave(url, &mirror.node, api.node(), are_gone).await.map_err(not_emptied)
 }
 
 /// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
@@ -108,7 +117,9 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
     let (due, locked) = (system.behind, system.system.except.len() as u64);
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
-    let state = if !is_filled || node.shard.is_some() && mirror.next.is_some() {
+    let state = if mirror.is_unreviewed {
+        MirrorState::Unreviewed
+    } else if !is_filled || node.shard.is_some() && mirror.next.is_some() {
         MirrorState::Filling
     } else if due + locked > 0 {
         MirrorState::Behind
@@ -139,6 +150,9 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
 /// If the node is locked or belongs to a person.
 async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let Some(before) = status(api).await? else { return Ok(None) };
+    if before.state == MirrorState::Unreviewed {
+        return Ok(Some(before));
+    }
     let health = api.kept::<Health>();
     let mut looked = health.fault.subscribe();
     health.asked.notify_one();

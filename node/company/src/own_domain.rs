@@ -1,12 +1,15 @@
 //! Routes under `/v1/domain`, with which a company proves its own domain.
 
-use allod_api::{DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
+use allod_api::{DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, RestoreKeyJson, ShowDomain, Time};
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text};
 use allod_daemon::{HasNode, ways};
 use allod_protocol::{
     model::refusal::Refusal,
-    peer::domain::{Found, Listed, Ours, usable},
+    peer::{
+        domain::{Found, Listed, Ours, usable},
+        restore_key::{Recent, Seen},
+    },
     step::command,
 };
 
@@ -17,9 +20,20 @@ pub fn routes() -> Routes {
 async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
     let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
     let status = api.output(command::Status {}).await?;
-    let (found, listed) =
-        if fetches { domain_file::fetch(COMPUTER, &claim).await } else { (Found::NoAnswer, Listed::default()) };
-    let (file, wanted) = domain_file::write(&claim.key, to_list(api, &status.addresses)?);
+    let mut restores = api.output(Recent).await?;
+    let keys = Vec::from_iter(restores.iter().map(|restore| restore.key));
+    let (found, listed, named) = if fetches {
+        domain_file::fetch_all(COMPUTER, &claim).await
+    } else {
+        (Found::NoAnswer, Listed::default(), Vec::new())
+    };
+    if found != Found::NoAnswer && !keys.is_empty() {
+        let seen = keys.iter().copied().filter(|key| named.contains(&key_text(key)));
+        restores = api.output(Seen(seen.collect())).await?;
+    }
+    let is_published = restores.iter().all(|restore| restore.is_published);
+    let restore = restores.first().map(|newest| RestoreKeyJson { at: Time(newest.at), is_published });
+    let (file, wanted) = domain_file::write(&claim.key, &keys, to_list(api, &status.addresses)?);
     let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
     let state = match found {
         Found::Named => DomainState::Proven,
@@ -27,7 +41,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
         Found::NoAnswer => DomainState::Unchecked,
     };
     let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
-    Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated })
+    Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated, restore })
 }
 
 /// What the file is to list: this node's addresses, or those of each shard if there are several.

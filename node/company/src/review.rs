@@ -1,6 +1,8 @@
 //! Routes under `/v1/review`. No key of the gateway reaches them.
 
-use allod_api::{ApproveReview, ReviewJson, ShowReview};
+use std::time::Duration;
+
+use allod_api::{ApproveReview, CustomersBackJson, ReviewJson, ShowReview, Time};
 use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
@@ -8,15 +10,18 @@ use allod_app::{
 use allod_core::doctor::Check;
 use allod_protocol::{
     model::refusal::Code,
-    operations::review::{Approve, List},
+    operations::review::{Approve, List, Waiting},
+    step::command::Status,
 };
+
+const COUNTED_FOR: Duration = Duration::from_secs(30 * 86_400);
 
 pub fn routes() -> Routes {
     routes!("node", [review_show, review_approve])
 }
 
 async fn review_show(api: Api, others: Others, _: ShowReview) -> Reply<ReviewJson> {
-    Ok(ReviewJson::from(api.output(List).await?).with(others.repeat().await))
+    Ok(counted(&api, api.output(List).await?).await?.with(others.repeat().await))
 }
 
 async fn review_approve(api: Api, others: Others, ApproveReview { id }: ApproveReview) -> Reply<ReviewJson> {
@@ -26,7 +31,17 @@ async fn review_approve(api: Api, others: Others, ApproveReview { id }: ApproveR
         Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => api.output(List).await?,
         ours => ours?,
     };
-    Ok(ReviewJson::from(ours).with(theirs))
+    Ok(counted(&api, ours).await?.with(theirs))
+}
+
+/// Adds how many customers are back. The engine keeps these counts, but a large company waits some seconds for them
+/// after a start. So they are left out once the restore is long past.
+async fn counted(api: &Api, waiting: Waiting) -> Reply<ReviewJson> {
+    let restored = waiting.restored.filter(|at| api.now().since(*at) < COUNTED_FOR);
+    let Some(restored) = restored else { return Ok(waiting.into()) };
+    let status = api.output(Status {}).await?;
+    let customers = CustomersBackJson { restored: Time(restored), back: status.peers_back, away: status.peers_away };
+    Ok(ReviewJson { customers: Some(customers), ..waiting.into() })
 }
 
 pub async fn examine(api: &Api) -> Option<Check> {

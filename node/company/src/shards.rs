@@ -41,7 +41,6 @@ use axum::{
 use data_encoding::HEXLOWER;
 use rand_core::Rng;
 
-pub use self::connection::Stream;
 use self::connection::{Endpoint, Sender};
 
 /// The header of a request that holds the credential.
@@ -269,9 +268,9 @@ impl Shards {
         Ok(Endpoint { url: gateway.clone().ok_or(Away::NoGateway)?, certificate: *certificate, nonce: *nonce })
     }
 
-    /// Returns when the shard is no longer served from that endpoint.
+    /// Returns when the shard is no longer served from that endpoint. A new certificate there ends no call.
     async fn gone(self: Arc<Self>, shard: u8, endpoint: Endpoint) {
-        while self.endpoint(shard).is_ok_and(|now| now == endpoint) {
+        while self.endpoint(shard).is_ok_and(|now| now.url == endpoint.url && now.nonce == endpoint.nonce) {
             tokio::time::sleep(WATCH_PAUSE).await;
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ announce
-//!           ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
+//!           ‖ gateway ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
 //!
@@ -20,6 +20,7 @@ use allod_crypto::{
 };
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
+    peer::restore_key,
     step::store::{KEY_MAX_BYTES, Row, StoreFault, View},
 };
 use zeroize::Zeroizing;
@@ -37,8 +38,10 @@ const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 const ROW: u8 = 1;
 const END: u8 = 0;
 /// The content version. Version 1 has no listen addresses, and 2 no announced ones. Version 3 has no packs, which an
-/// older program would restore and then overlook.
-const VERSION: u32 = 4;
+/// older program would restore and then overlook. Version 4 has no gateway, and is still written where there is none,
+/// so that an older program can restore it.
+const VERSION: u32 = 5;
+const WITHOUT_GATEWAY: u32 = 4;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +59,8 @@ pub struct About {
     pub listen: Option<Vec<String>>,
     /// The addresses that are announced instead of the listen addresses.
     pub announce: Vec<String>,
+    /// The lines of the settings' table `[gateway]`. They name its certificate and key, and hold neither.
+    pub gateway: String,
     pub records: u64,
     /// The number of paired peers.
     pub peers: u64,
@@ -66,30 +71,25 @@ impl About {
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord) -> Self {
         let (at, listen) = (Timestamp::default(), Some(LISTEN_HERE.map(str::to_owned).to_vec()));
-        Self { at, node, name, kind, carry: None, listen, announce: Vec::new(), records: 0, peers: 0 }
+        let (announce, gateway) = (Vec::new(), String::new());
+        Self { at, node, name, kind, carry: None, listen, announce, gateway, records: 0, peers: 0 }
     }
 }
 
 /// A backup that is being written.
-pub struct BackupWriter<'r, W> {
+pub struct BackupWriter<W, R> {
     out: W,
-    rng: &'r mut dyn CryptoRng,
+    rng: R,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
     rows: u64,
     size_bytes: u64,
 }
 
-impl<'r, W: Write> BackupWriter<'r, W> {
+impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// Writes the header, the metadata and the vault.
-    pub fn begin(
-        mut out: W,
-        key: SecretKey,
-        about: &About,
-        vault: &[u8],
-        rng: &'r mut dyn CryptoRng,
-    ) -> io::Result<Self> {
-        let (sealer, header) = BackupSealer::begin(key, rng);
+    pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], mut rng: R) -> io::Result<Self> {
+        let (sealer, header) = BackupSealer::begin(key, &mut rng);
         out.write_all(&header)?;
         // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
@@ -97,7 +97,8 @@ impl<'r, W: Write> BackupWriter<'r, W> {
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
-        writer.push(&VERSION.to_le_bytes())?;
+        let version = if about.gateway.is_empty() { WITHOUT_GATEWAY } else { VERSION };
+        writer.push(&version.to_le_bytes())?;
         writer.push(&about.at.as_millis().to_le_bytes())?;
         writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES)?;
         writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES)?;
@@ -106,15 +107,21 @@ impl<'r, W: Write> BackupWriter<'r, W> {
         writer.push(&about.peers.to_le_bytes())?;
         writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        if version > WITHOUT_GATEWAY {
+            writer.push_long(about.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        }
         writer.push_long(vault, VAULT_MAX_BYTES as usize)?;
         Ok(writer)
     }
 
-    /// Adds a row. Rows must come in key order, or the backup is read as damaged.
+    /// Adds a row, unless it is one that no backup holds. Rows must come in key order, or the backup is read as damaged.
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.
     pub fn row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
+        if restore_key::stays_home(key) {
+            return Ok(());
+        }
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
         self.rows += 1;
         self.push(&[ROW, key_length])?;
@@ -154,7 +161,7 @@ impl<'r, W: Write> BackupWriter<'r, W> {
     }
 
     fn seal(&mut self, place: PartPlace) -> io::Result<()> {
-        let sealed = self.sealer.part(&self.part, place, self.rng);
+        let sealed = self.sealer.part(&self.part, place, &mut self.rng);
         self.part.clear();
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
@@ -178,7 +185,7 @@ pub fn write<W: Write>(
     vault: &Vault,
     rng: &mut dyn CryptoRng,
 ) -> Result<(W, u64), WriteError> {
-    let mut writer = BackupWriter::begin(out, vault.backup_key(), about, &vault.to_bytes(rng), rng)?;
+    let mut writer = BackupWriter::begin(out, vault.backup_key(), about, &vault.to_bytes(rng), &mut *rng)?;
     for row in rows_of(view) {
         let (key, value) = row?;
         writer.row(&key, &value)?;
@@ -270,6 +277,7 @@ impl<R: Read> ClosedBackup<R> {
             peers: u64::from_le_bytes(rows.array()?),
             listen: None,
             announce: Vec::new(),
+            gateway: String::new(),
         };
         if version > 1 {
             let listen = rows.text(CONFIG_MAX_BYTES as usize)?;
@@ -277,6 +285,9 @@ impl<R: Read> ClosedBackup<R> {
         }
         if version > 2 {
             about.announce = rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect();
+        }
+        if version > WITHOUT_GATEWAY {
+            about.gateway = rows.text(CONFIG_MAX_BYTES as usize)?;
         }
         let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
         Ok(OpenBackup { about, vault, rows })
@@ -399,9 +410,16 @@ fn read_up_to(input: &mut dyn Read, length: usize) -> io::Result<Vec<u8>> {
 mod tests {
     use allod_crypto::Protection;
     use allod_platform::rng;
-    use allod_protocol::model::limits::ENTRY_MAX_BYTES;
+    use allod_protocol::{
+        model::limits::ENTRY_MAX_BYTES,
+        step::{
+            store::{Batch, Store},
+            table::Table,
+        },
+    };
 
     use super::*;
+    use crate::memory_store::MemoryStore;
 
     fn about() -> About {
         About {
@@ -412,6 +430,7 @@ mod tests {
             carry: Some(false),
             listen: Some(vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()]),
             announce: Vec::new(),
+            gateway: String::new(),
             records: 3,
             peers: 2,
         }
@@ -462,6 +481,19 @@ mod tests {
     }
 
     #[test]
+    fn the_unsent_signatures_of_a_restore_are_left_out() {
+        let (kept, unsent) = (vec![Table::Domains.byte(), 3, 7], vec![Table::Domains.byte(), 4, 7]);
+        let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
+        batch.put(kept.clone(), vec![1]);
+        batch.put(unsent, vec![1]);
+        store.commit(&batch).unwrap();
+        let (vault, phrase) = Vault::create(Protection::None, &mut rng());
+        let (file, _) = write(Vec::new(), &about(), &store, &vault, &mut rng()).unwrap();
+        let made = Made { phrase, file };
+        assert_eq!(made.read(&made.file).unwrap().2, [(kept, vec![1])]);
+    }
+
+    #[test]
     fn what_went_in_comes_out() {
         let made = made(&rows());
         assert_eq!(made.read(&made.file).unwrap(), (about(), b"the vault".to_vec(), rows()));
@@ -470,8 +502,11 @@ mod tests {
     #[test]
     fn each_kind_of_home_comes_back_as_what_it_was() {
         let names = ["/dns/shop.example/tcp/1", "/dns/shop.example/udp/1/quic-v1"].map(str::to_owned).to_vec();
-        for (kind, announce) in [(KindWord::Person, Vec::new()), (KindWord::Vendor, names)] {
-            let about = About { kind, carry: None, listen: Some(Vec::new()), announce, ..about() };
+        let gateway = "address = \"127.0.0.1:8400\"\n".to_owned();
+        for (kind, announce, gateway) in
+            [(KindWord::Person, Vec::new(), String::new()), (KindWord::Vendor, names, gateway)]
+        {
+            let about = About { kind, carry: None, listen: Some(Vec::new()), announce, gateway, ..about() };
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();

@@ -22,6 +22,8 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 struct DomainFile<'l> {
     format: u8,
     keys: [String; 1],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    restores: &'l [String],
     addresses: &'l [String],
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     shards: &'l [Vec<String>],
@@ -45,21 +47,34 @@ fn url_of(domain: &str) -> String {
 
 /// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
 pub async fn fetch(environment: &dyn Environment, claim: &Claim) -> (Found, Listed) {
-    let file = read(environment, &claim.domain).await;
-    let keys = file.as_ref().map(keys_in);
-    (found(keys.as_deref(), &claim.key), file.as_ref().map(listed_in).unwrap_or_default())
+    let (found, listed, _) = fetch_all(environment, claim).await;
+    (found, listed)
 }
 
-/// The text of a file that names this key, and what it lists.
+/// Like [`fetch`], with the keys of the restores that the file names, in the form of [`key_text`].
+pub async fn fetch_all(environment: &dyn Environment, claim: &Claim) -> (Found, Listed, Vec<String>) {
+    let file = read(environment, &claim.domain).await;
+    let keys = file.as_ref().map(keys_in);
+    let (listed, restores) = file.as_ref().map(|file| (listed_in(file), restores_in(file))).unwrap_or_default();
+    (found(keys.as_deref(), &claim.key), listed, restores)
+}
+
+/// Fetches a domain's file, and returns whether it names this key as that of a restore.
+pub async fn names_restore(environment: &dyn Environment, domain: &str, key: &[u8; 32]) -> bool {
+    read(environment, domain).await.is_some_and(|file| restores_in(&file).contains(&key_text(key)))
+}
+
+/// The text of a file that names this key and these keys of restores, and what it lists.
 ///
 /// A file that is too large would deny the claim. So the shards of a very large company get fewer addresses each, and
 /// the last ones none.
 #[must_use]
-pub fn write(key: &[u8; 32], mut listed: Listed) -> (String, Listed) {
+pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (String, Listed) {
+    let restores = Vec::from_iter(restores.iter().map(key_text));
     let mut most = ADDRESSES_MAX;
     loop {
-        let file =
-            DomainFile { format: 1, keys: [key_text(key)], addresses: &listed.addresses, shards: &listed.shards };
+        let Listed { addresses, shards } = &listed;
+        let file = DomainFile { format: 1, keys: [key_text(key)], restores: &restores, addresses, shards };
         let text = serde_json::to_string(&file).expect("it is plain data");
         // An editor may add a line's end.
         if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
@@ -109,6 +124,11 @@ fn keys_in(file: &Value) -> Vec<String> {
     if file["format"] == 1 { texts(&file["keys"]) } else { Vec::new() }
 }
 
+/// They stand apart from `keys`, whose secret halves are in every backup.
+fn restores_in(file: &Value) -> Vec<String> {
+    if file["format"] == 1 { texts(&file["restores"]) } else { Vec::new() }
+}
+
 fn listed_in(file: &Value) -> Listed {
     let shards = file["shards"].as_array().into_iter().flatten().map(texts).collect();
     Listed { addresses: texts(&file["addresses"]), shards }
@@ -120,7 +140,20 @@ fn texts(list: &Value) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
+    use allod_protocol::model::limits::RESTORE_KEYS_MAX;
+
     use super::*;
+
+    #[test]
+    fn the_domains_own_key_is_never_read_as_that_of_a_restore() {
+        let addresses = vec![format!("/dns/{}.example/tcp/1", "a".repeat(230)); ADDRESSES_MAX];
+        let listed = Listed { shards: vec![addresses.clone(); 256], addresses };
+        let (text, _) = write(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
+        assert!(text.len() < FILE_MAX_BYTES);
+        let file = serde_json::from_str(&text).unwrap();
+        assert_eq!(keys_in(&file), [key_text(&[7; 32])]);
+        assert_eq!(restores_in(&file), vec![key_text(&[8; 32]); RESTORE_KEYS_MAX]);
+    }
 
     #[test]
     fn the_file_of_the_largest_company_is_not_too_large_to_be_read() {
@@ -128,7 +161,7 @@ mod tests {
             let address = |port| format!("/dns/{}.example/tcp/{port}", "a".repeat(host_bytes));
             let shards = Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
             let all = Listed { addresses: Vec::new(), shards };
-            let (text, listed) = write(&[7; 32], all.clone());
+            let (text, listed) = write(&[7; 32], &[], all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
             let read = listed_in(&serde_json::from_str(&text).unwrap());
             assert!(covers(&read, &listed) && !covers(&read, &all));

@@ -185,6 +185,13 @@ allod_protocol::refusals! {
     LacksScope { scope: Text } = "node-gateway-lacks-scope", Forbidden;
     /// The call is for a key that belongs to a system.
     NeedsSystem { } = "node-gateway-needs-system", Forbidden;
+    /// With this and the next four, a call with an `Idempotency-Key` was not carried out.
+    CallKeyReused { } = "node-gateway-call-reused", Conflict;
+    CallUnderWay { } = "node-gateway-call-under-way", Conflict;
+    CallAnswerLost { } = "node-gateway-call-answer-lost", Conflict;
+    /// A repeated read might hand out what its customer was not told about.
+    CallOutdated { } = "node-gateway-call-outdated", Conflict;
+    TooManyCalls { } = "node-gateway-call-too-many", Conflict;
     BadWebhook { } = "node-gateway-bad-webhook", Usage;
     PrivateWebhook { } = "node-gateway-private-webhook", Usage;
 

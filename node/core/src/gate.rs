@@ -19,6 +19,8 @@ pub struct Gate {
     pub vault: OnceLock<[u8; 16]>,
     /// Whether the passphrase came from a file in this run.
     pub from_file: AtomicBool,
+    /// Whether the engine runs, for those who must not wait for its thread.
+    pub is_unlocked: AtomicBool,
     /// One passphrase is checked at a time, since each takes 64 MiB.
     pub checking: Mutex<()>,
 }

@@ -240,6 +240,10 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .or_else(restored)
         .or_else(|| all("doctor-peers-suspended", &|peer| peer.suspended))
         .or_else(|| doubted(peers, |_| true))
+        .or_else(|| {
+            let is_lost = |peer: &&PeerView| peer.unrecognised.is_some() && peer.state != PeerState::Closed;
+            Some(Check::bad(NAME, "unrecognised-check").text("peer", &peers.iter().find(is_lost)?.peer))
+        })
         .or_else(|| all("doctor-peers-refused", &|peer| matches!(problem(peer), Some(("peer-refused", _)))))
         .or_else(|| all("doctor-peers-waiting", &|peer| problem(peer).is_some()))
         .unwrap_or_else(|| Check::ok(NAME, "doctor-peers-ok").number("peers", paired).number("online", online))

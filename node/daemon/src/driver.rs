@@ -27,7 +27,7 @@ mod turns;
 use std::{
     collections::HashMap,
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::Arc,
+    sync::{Arc, atomic::Ordering},
     thread::{self, JoinHandle},
     time::Duration,
 };
@@ -62,7 +62,7 @@ use tokio::{
 use zeroize::Zeroizing;
 
 pub use self::exit::ThreadExit;
-use self::{input::Input, turns::Turns};
+use self::{input::Input, snapshot::Snapshot, turns::Turns};
 use super::{
     bridge::Bridge,
     engine::{Machine, Opener},
@@ -109,6 +109,7 @@ impl Driver {
                 deferred: None,
                 turns: Turns::new(),
                 courier_turns: Turns::new(),
+                snapshots: Vec::new(),
             };
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
@@ -154,6 +155,8 @@ struct Running {
     deferred: Option<Box<Input>>,
     turns: Turns<NetworkEvent>,
     courier_turns: Turns<Event>,
+    /// The backups that are under way.
+    snapshots: Vec<Snapshot>,
 }
 
 impl Running {
@@ -219,6 +222,7 @@ impl Running {
             next = if more { self.waiting() } else { None };
         }
         self.finish(steps)?;
+        self.back_up_on(began)?;
         Ok(control)
     }
 
@@ -278,7 +282,9 @@ impl Running {
 
     fn finish(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
         let Driver { store, reserve, gate, event_buffer, .. } = &mut self.driver;
+        let snapshots = &mut self.snapshots;
         let committed = steps.commit(&event_buffer.changes, async |writes| {
+            snapshots.iter_mut().try_for_each(|snapshot| snapshot.making.before_commit(&**store, writes))?;
             let released = reserve.release(writes.size_bytes() as u64);
             store.commit(writes)?;
             drop(released);
@@ -389,13 +395,18 @@ impl Running {
                 drop(released);
                 let _ = told.send(checked);
             }
-            Order::Backup { file, settings, told } => return tell(told, self.backup(file, &settings)),
+            Order::Backup { file, settings, told } => return self.backup(file, &settings, told),
             Order::Command { .. } | Order::Stop { .. } => unreachable!("the turn and the loop take these"),
         }
         Ok(())
     }
 
     fn lock(&mut self) -> Result<(), ThreadExit> {
+        // A backup that is under way holds its key, and may still hold the vault.
+        for Snapshot { making, told } in self.snapshots.drain(..) {
+            drop(making);
+            let _ = told.send(Err(Refusal::Locked {}.into()));
+        }
         self.close()?;
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(Refusal::Locked {}.into()));
@@ -420,6 +431,7 @@ impl Running {
     fn close(&mut self) -> Result<(), ThreadExit> {
         self.step_alone(Event::Closing)?;
         self.machine = None;
+        self.driver.gate.is_unlocked.store(false, Ordering::Relaxed);
         process::give_back_memory();
         Ok(())
     }
@@ -431,6 +443,7 @@ impl Running {
         bridge.begin();
         room.begin();
         self.machine = Some(machine);
+        self.driver.gate.is_unlocked.store(true, Ordering::Relaxed);
         let mut steps = Uncommitted::default();
         steps.add(first);
         self.finish(steps)?;

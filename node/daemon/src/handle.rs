@@ -11,7 +11,7 @@ use allod_home::{backup::BackupFile, config::Settings};
 use allod_protocol::{
     model::refusal::Refusal,
     step::{
-        command::{Answer, AnyCommand, AnyOutput, Command},
+        command::{Answer, AnyCommand, AnyOutput, Command, Status},
         store::StoreFault,
     },
 };
@@ -122,9 +122,10 @@ impl EngineHandle {
         self.tell(|told| Order::CheckStore { told }).await
     }
 
-    /// Writes a backup into an empty file, between two steps. Fails while the node is locked.
+    /// Writes a backup into an empty file. Fails if the node is locked before its end.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<BackupFile, Failure> {
-        self.leased().await?;
+        // The first count of a large company takes seconds. Others are served meanwhile only if it is awaited here.
+        self.run(Status {}).await?;
         let made = self.try_tell(|told| Order::Backup { file, settings, told }).await?;
         self.leased().await.map(|()| made)
     }

@@ -16,10 +16,10 @@ pub const ORIGINAL_MAX_BYTES: usize = 700 << 10;
 /// The fields that hold the original, since one value holds 256 KiB.
 pub const ORIGINAL_FIELDS: [&str; 3] = ["file", "file_2", "file_3"];
 const PIECE_BYTES: usize = 240 << 10;
-const NUMBER_MAX_CHARS: usize = 40;
-const NAME_MAX_CHARS: usize = 200;
-const NOTE_MAX_CHARS: usize = 2_000;
-const LINES_MAX: usize = 200;
+pub const NUMBER_MAX_CHARS: usize = 40;
+pub const NAME_MAX_CHARS: usize = 200;
+pub const NOTE_MAX_CHARS: usize = 2_000;
+pub const LINES_MAX: usize = 200;
 
 /// An invoice, a correction or a credit note. Amounts are decimal numbers as text, such as `"86.40"`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]

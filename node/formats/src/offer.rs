@@ -47,7 +47,8 @@ use crate::{
 pub const FILE_MAX_BYTES: usize = 128 * 1024;
 /// How long an offer is valid, and how long it keeps what it asks for, if its file does not say.
 const DEFAULT_SPAN: Duration = Duration::from_secs(30 * 86_400);
-const MEMBERS: [&str; 11] =
+/// The members that a file may have.
+pub const MEMBERS: [&str; 11] =
     ["name", "category", "areas", "valid", "price", "requires", "facts", "asks", "purpose", "keeps", "terms"];
 
 /// What applies where the file is silent.

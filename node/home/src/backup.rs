@@ -1,9 +1,11 @@
 //! Makes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
 //!
-//! The engine's thread writes it between two steps and handles nothing else meanwhile. The caller can then download it
-//! at any speed. The file is on the home's disk, and disappears when it is closed or the process dies.
+//! The engine's thread writes it in pieces, and goes on serving in between. It is still of one moment: before a commit
+//! changes a row that is not copied yet, that row is set aside as it was. The caller can then download the file at any
+//! speed. It is on the home's disk, and disappears when it is closed or the process dies.
 
 use std::{
+    collections::BTreeMap,
     fs::File,
     io::{self, Seek},
     path::Path,
@@ -11,15 +13,23 @@ use std::{
 
 pub use allod_core::backup::WriteError;
 use allod_core::{
-    backup::{self, About},
+    backup::{About, BackupWriter},
     failure::{Failure, NodeRefusal},
+    limits::BACKUP_PAGE_ROWS,
 };
 use allod_crypto::Vault;
-use allod_platform::file::shown;
-use allod_protocol::step::store::View;
+use allod_platform::{file::shown, rng};
+use allod_protocol::step::store::{Batch, StoreResult, View};
 use rand_core::CryptoRng;
 
 use crate::config::Settings;
+
+/// A piece ends with the page that takes it beyond this size. That is a few milliseconds of work.
+const PIECE_BYTES: usize = 256 << 10;
+/// The rows of a page where each page costs a round trip.
+const REMOTE_PAGE_ROWS: usize = 512;
+/// What a row that is set aside takes in memory besides its own bytes.
+const ROW_BYTES: usize = 96;
 
 /// A backup that nobody has fetched yet.
 #[derive(Debug)]
@@ -34,7 +44,7 @@ pub struct BackupFile {
 #[must_use]
 pub fn about(settings: &Settings) -> About {
     let Settings { node, name, kind, carry, listen, announce, .. } = settings.clone();
-    About { carry, listen: Some(listen), announce, ..About::new(node, name, kind) }
+    About { carry, listen: Some(listen), announce, gateway: settings.gateway.to_text(), ..About::new(node, name, kind) }
 }
 
 /// The failure for a backup file that could not be created or written.
@@ -47,60 +57,127 @@ pub fn no_file(home: &Path, error: &io::Error) -> Failure {
     }
 }
 
-/// Writes the backup into an empty file, and rewinds the file.
-pub fn make(
-    file: File,
+/// A backup that is being written.
+pub struct Making {
+    writer: BackupWriter<File, Box<dyn CryptoRng + Send>>,
     about: About,
-    view: &dyn View,
-    vault: &Vault,
-    rng: &mut dyn CryptoRng,
-) -> Result<BackupFile, WriteError> {
-    let (mut file, size_bytes) = backup::write(file, &about, view, vault, rng)?;
-    file.rewind()?;
-    Ok(BackupFile { file, size_bytes, about })
+    /// All rows up to this key are copied.
+    after: Option<Vec<u8>>,
+    /// The later rows that were changed since the beginning, as they were then. `None` if there was no such row.
+    aside: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
+    aside_bytes: usize,
+}
+
+impl Making {
+    /// Begins a backup of this moment in an empty file.
+    pub fn begin(file: File, about: About, vault: &Vault) -> io::Result<Self> {
+        let random: Box<dyn CryptoRng + Send> = Box::new(rng());
+        let writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(&mut rng()), random)?;
+        Ok(Self { writer, about, after: None, aside: BTreeMap::new(), aside_bytes: 0 })
+    }
+
+    /// Sets aside what a batch is about to change. It must be called before each commit.
+    pub fn before_commit(&mut self, view: &dyn View, batch: &Batch) -> StoreResult<()> {
+        let is_needed = |key: &&[u8]| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key);
+        let keys = Vec::from_iter(batch.writes().map(|(key, _)| key).filter(is_needed).map(<[u8]>::to_vec));
+        view.prefetch(&keys)?;
+        for key in keys {
+            let value = view.get(&key)?;
+            self.aside_bytes += size_bytes(&key, value.as_deref());
+            self.aside.insert(key, value);
+        }
+        Ok(())
+    }
+
+    /// Copies the next piece, and returns whether that was the last.
+    pub fn copy_piece(&mut self, view: &dyn View) -> Result<bool, WriteError> {
+        let (limit, mut read_bytes) = (if view.is_remote() { REMOTE_PAGE_ROWS } else { BACKUP_PAGE_ROWS }, 0);
+        while read_bytes < PIECE_BYTES {
+            let page = view.scan(&[], self.after.as_deref(), limit)?;
+            self.after = page.get(limit - 1).map(|(last, _)| last.clone());
+            read_bytes += page.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>();
+            let mut rows = BTreeMap::from_iter(page.into_iter().map(|(key, value)| (key, Some(value))));
+            while let Some(first) = self.aside.first_entry()
+                && self.after.as_ref().is_none_or(|last| first.key() <= last)
+            {
+                let (key, value) = first.remove_entry();
+                self.aside_bytes -= size_bytes(&key, value.as_deref());
+                rows.insert(key, value);
+            }
+            for (key, value) in rows {
+                value.iter().try_for_each(|value| self.writer.row(&key, value))?;
+            }
+            if self.after.is_none() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Ends the file after the last piece, and rewinds it.
+    pub fn end(self) -> io::Result<BackupFile> {
+        let (mut file, size_bytes) = self.writer.end()?;
+        file.rewind()?;
+        Ok(BackupFile { file, size_bytes, about: self.about })
+    }
+
+    /// The memory that the rows take which are set aside.
+    #[must_use]
+    pub const fn aside_bytes(&self) -> usize {
+        self.aside_bytes
+    }
+}
+
+fn size_bytes(key: &[u8], value: Option<&[u8]>) -> usize {
+    ROW_BYTES + key.len() + value.map_or(0, <[u8]>::len)
 }
 
 #[cfg(test)]
 mod tests {
-    use allod_core::{backup::ClosedBackup, kind::KindWord, limits::BACKUP_PAGE_ROWS};
+    use allod_core::{backup::ClosedBackup, kind::KindWord};
     use allod_crypto::Protection;
-    use allod_platform::rng;
-    use allod_protocol::{
-        model::time::Timestamp,
-        step::store::{Batch, Store},
-    };
+    use allod_protocol::step::store::Store;
     use allod_store::MemoryStore;
 
     use super::*;
 
     #[test]
-    fn each_row_is_in_it_once_whatever_the_pages_are() {
+    fn it_holds_each_row_once_and_as_it_was_at_the_beginning_whatever_is_committed_meanwhile() {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
-        let about = About {
-            at: Timestamp::from_millis(1),
-            node: "node".to_owned(),
-            name: "alice".to_owned(),
-            kind: KindWord::Person,
-            carry: None,
-            listen: None,
-            announce: Vec::new(),
-            records: 0,
-            peers: 0,
-        };
-        for count in [0, 1, BACKUP_PAGE_ROWS - 1, BACKUP_PAGE_ROWS, 3 * BACKUP_PAGE_ROWS + 1] {
-            let mut store = MemoryStore::default();
-            let mut batch = Batch::new();
-            for number in 0..count {
-                batch.put((number as u32).to_be_bytes().to_vec(), vec![1; number % 9]);
-            }
+        let about = About::new("node".to_owned(), "alice".to_owned(), KindWord::Person);
+        let key = |number: usize| (number as u32).to_be_bytes().to_vec();
+        for count in [0, 1, BACKUP_PAGE_ROWS - 1, BACKUP_PAGE_ROWS, 3 * BACKUP_PAGE_ROWS, 5 * BACKUP_PAGE_ROWS + 1] {
+            let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
+            (0..count).for_each(|number| batch.put(key(2 * number), vec![1; PIECE_BYTES / BACKUP_PAGE_ROWS]));
             store.commit(&batch).unwrap();
-            let made = make(tempfile::tempfile().unwrap(), about.clone(), &store, &vault, &mut rng()).unwrap();
+            let wanted = store.scan(&[], None, usize::MAX).unwrap();
+            let mut making = Making::begin(tempfile::tempfile().unwrap(), about.clone(), &vault).unwrap();
+            let mut pieces = 0;
+            loop {
+                // Rows are added, changed and removed on both sides of the copied ones, many of them repeatedly.
+                let mut batch = Batch::new();
+                for number in 0..2 * count + 3 {
+                    match (number + pieces) % 7 {
+                        0 | 1 => batch.put(key(number), vec![2; PIECE_BYTES / BACKUP_PAGE_ROWS]),
+                        2 => batch.delete(key(number)),
+                        _ => {}
+                    }
+                }
+                making.before_commit(&store, &batch).unwrap();
+                store.commit(&batch).unwrap();
+                pieces += 1;
+                if making.copy_piece(&store).unwrap() {
+                    break;
+                }
+            }
+            assert!(pieces > 1 || count <= BACKUP_PAGE_ROWS, "{count} rows were copied in one piece");
+            assert_eq!(making.aside_bytes(), 0);
+            let made = making.end().unwrap();
             assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
             let mut backup = ClosedBackup::read(made.file).unwrap().open(&phrase).unwrap();
             assert!(Vault::read(&backup.vault).unwrap().unlock_phrase(&phrase).is_ok());
             let rows: Vec<_> = std::iter::from_fn(|| backup.rows.next_row().unwrap()).collect();
-            assert_eq!(rows, store.scan(&[], None, usize::MAX).unwrap());
-            assert_eq!(rows.len(), count);
+            assert!(rows == wanted, "of {count} rows");
         }
     }
 }

@@ -4,6 +4,7 @@
 //! `outside.toml`. An unknown setting is an error. A home that a newer version wrote is refused before anything in it
 //! changes.
 
+mod gateway;
 mod outside;
 mod ports;
 mod postgres;
@@ -33,7 +34,7 @@ use allod_protocol::model::{
 use allod_store::EngineName;
 use itertools::Itertools;
 use serde::{
-    Deserialize, Deserializer,
+    Deserialize, Deserializer, Serialize,
     de::{DeserializeOwned, Error},
 };
 
@@ -86,7 +87,7 @@ pub struct Settings {
 }
 
 /// The `[gateway]` table of the settings.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct GatewaySettings {
     /// `HOST:PORT`. Without it there is no gateway.

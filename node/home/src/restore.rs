@@ -32,7 +32,7 @@ use super::{
     passphrase, vault_file,
     vault_file::protect,
 };
-use crate::config::Settings;
+use crate::config::{GatewaySettings, Settings};
 
 /// The options of a restore.
 pub struct RestoreOptions {
@@ -78,6 +78,7 @@ fn fill(
     rng: &mut dyn CryptoRng,
 ) -> Result<Waiting, Failure> {
     Unfinished::furnish(dir, &settings_of(&opened.about, engine)).with_path(dir)?;
+    GatewaySettings::restore(dir, &opened.about.gateway)?;
     let mut store = allod_store::open(engine, &dir.join(STORE), false)?;
     opened.fill(&mut *store, || Clock::start().now(), rng)
 }

@@ -1,7 +1,8 @@
 //! What an operator decides when a market starts.
 
-use std::{net::SocketAddr, path::PathBuf, time::Duration};
+use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
+use allod_core::computer::tls::Certificate;
 use allod_protocol::model::market::{Area, Board, Category, MarketUrl};
 
 /// The settings of one market.
@@ -12,6 +13,8 @@ pub struct Config {
     /// The address at which people reach it. A home serves one address for good, since its wishes name it.
     pub url: MarketUrl,
     pub listen: SocketAddr,
+    /// Without one it speaks plain HTTP, to a proxy.
+    pub certificate: Option<Arc<Certificate>>,
     /// New wishes and closings appear together, once in this time. It is cut to whole seconds, and to one at least.
     pub round: Duration,
     /// The size of the database at which the market takes nothing more.

@@ -1,19 +1,20 @@
 //! Serves a market's port, and bounds connections, bodies and slow clients.
 //!
-//! It speaks plain HTTP/1.1 to the proxy that adds TLS. `X-Forwarded-For` is trusted only from loopback, and only its
-//! last entry, which that proxy wrote.
+//! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. `X-Forwarded-For` is trusted only without TLS,
+//! only from loopback, and only its last entry, which that proxy wrote.
 
 mod routes;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
 
 use allod_core::{
+    computer::tls,
     log_limiter::LogLimiter,
     market::json::{About, Refused, WAIT_MAX_S},
 };
 use axum::{
     body::{Body, Bytes},
-    http::{HeaderMap, HeaderValue, Request, Response, StatusCode, header},
+    http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header},
 };
 use futures::StreamExt;
 use hyper::{
@@ -120,6 +121,8 @@ impl Server {
     async fn converse(self: Arc<Self>, stream: TcpStream, from: IpAddr, _seat: Share) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
+        let opening = tls::accept(self.context.config.certificate.as_deref(), stream);
+        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, opening).await else { return };
         let began = Notify::new();
         let answer = service_fn(|request| {
             began.notify_one();
@@ -142,7 +145,12 @@ impl Server {
     }
 
     async fn answer(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
-        let from = caller(from, request.headers());
+        if let (&Method::GET | &Method::HEAD, "/health" | "/ready") = (request.method(), request.uri().path()) {
+            return probed();
+        }
+        // A container's runtime may forward strangers from loopback, and over TLS they write all headers themselves.
+        let is_proxied = self.context.config.certificate.is_none();
+        let from = if is_proxied { caller(from, request.headers()) } else { from.into() };
         let answered = match self.requests.take(Some(from), 1) {
             Ok(_request) => self.route(request, from).await,
             Err(refusal) => Err(refusal),
@@ -200,6 +208,15 @@ impl Server {
     fn json(&self, value: &impl Serialize, to: Address) -> Answer<Held> {
         Held::json(value, &self.bodies, to)
     }
+}
+
+/// The answer to a probe, which takes no turn from real requests. A market that answers is also ready: it has no lock
+/// and no standby, it ends with its database's thread, and when it is full it still hands out what it has.
+fn probed() -> Response<Body> {
+    let mut response = Response::default();
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    response
 }
 
 fn caller(from: IpAddr, headers: &HeaderMap) -> Address {

@@ -96,6 +96,7 @@ impl World {
             home: place.path().join("home"),
             url: url(name),
             listen: ([127, 0, 0, 1], 0).into(),
+            certificate: None,
             round: ROUND,
             size_max_bytes: 1 << 30,
             scale: 1,

@@ -17,6 +17,8 @@ domain-denied = Be careful: it says { $site } is its website, but that site does
 domain-gone = Be careful: { $site } can no longer be verified as its website. It was last verified on { $day }.
 domain-names-none = It hasn’t given a website that can be checked.
 domain-silent = The website it gave didn’t respond. Allod will try again.
+domain-restore-awaited = The pause ends sooner if its website, { $site }, confirms the restore.
+domain-restore-confirmed = { $peer } restored its data from a backup. Its website, { $site }, confirmed this on { $at }, so the pause has ended.
 domain-own-proven = Your customers see “{ $site }, checked today”. Keep this file at { $url }
 domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
 domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
@@ -30,6 +32,7 @@ domain-removed = You no longer have a verified website. Remove the old key from 
 event-domain-named = { $peer } has given a website, which Allod will check
 event-peer-unreached = { $peer } couldn’t be reached, so Allod is looking for its addresses on { $id }
 event-domain-gone = { $peer } no longer proves that { $id } is its website
+event-restore-signed = { $peer } says that { $id } will confirm its restore
 
 ## The page.
 

@@ -17,6 +17,8 @@ domain-denied = Attention : elle présente { $site } comme son site, mais ce si
 domain-gone = Attention : elle ne prouve plus que le site { $site } est le sien. La dernière preuve date du { $day }.
 domain-names-none = Elle n’indique aucun site à vérifier.
 domain-silent = Le site qu’elle indique n’a pas répondu. Allod réessaiera.
+domain-restore-awaited = La pause s’arrête plus tôt si son site, { $site }, confirme la restauration.
+domain-restore-confirmed = { $peer } a restauré ses données à partir d’une sauvegarde. Son site, { $site }, l’a confirmé le { $at }, et la pause est donc terminée.
 domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui ». Laissez ce fichier à l’adresse { $url }
 domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
 domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
@@ -30,6 +32,7 @@ domain-removed = Vous n’avez plus de site vérifié. Retirez aussi l’ancienn
 event-domain-named = { $peer } indique un site, qu’Allod va vérifier
 event-peer-unreached = { $peer } est injoignable, et Allod cherche ses adresses sur { $id }
 event-domain-gone = { $peer } ne prouve plus que le site { $id } est le sien
+event-restore-signed = { $peer } annonce que le site { $id } confirmera sa restauration
 
 ## The page.
 

@@ -81,6 +81,18 @@ node-gateway-lacks-scope = This key doesn’t have the scope { $scope }.
     .try = allod keys add NAME --scope { $scope }
 node-gateway-needs-system = Only a key that belongs to a system can make this call.
     .try = allod systems add NAME, then: allod keys add NAME --system NAME --scope SCOPE
+node-gateway-call-reused = This Idempotency-Key was already used for another request.
+    .try = a new Idempotency-Key, or exactly the same method, path and body as the first time
+node-gateway-call-under-way = The first call with this Idempotency-Key is still under way.
+    .try = repeat the call after the seconds in Retry-After
+node-gateway-call-answer-lost = The first call with this Idempotency-Key made its change, but its response was lost. It wasn’t carried out again.
+    .try = treat the call as done; with a new Idempotency-Key it would be carried out a second time
+node-gateway-call-outdated = Something about this customer has changed since the first call with this Idempotency-Key, so its values aren’t handed out again.
+    .try = a new Idempotency-Key, which tells the customer that they were handed over again
+node-gateway-call-too-many = Allod has no room to remember another call from this key. Nothing was changed.
+    .try = again later, since each call is remembered for 24 hours
+system-no-webhook = { $name } has no webhook, so there’s no secret to replace.
+    .try = allod systems webhook { $name } --url https://crm.example/allod
 node-gateway-bad-webhook = A webhook URL must start with https:// and be no longer than 2,048 bytes.
     .try = allod systems add crm --webhook https://crm.example/allod
 node-gateway-private-webhook = Webhooks can only go to public https:// addresses, unless the private_webhooks setting allows others.
@@ -116,6 +128,21 @@ systems-webhook-fails = failing: { $status ->
     [0] no answer
    *[other] it answers { $status }
  }
+systems-webhook-moved = { $name } is now notified at this address.
+systems-webhook-overlap = Until { $until }, each webhook is also signed with the previous secret. Give your program the new one before then.
+systems-title = Webhooks
+systems-lead = Where Allod notifies your own programs that something has changed.
+systems-webhook-set = It has a webhook.
+systems-webhook-none = It has no webhook.
+systems-webhook-failed = { $status ->
+    [0] The last notification got no answer.
+   *[other] The last notification was answered with status { $status }.
+ } Allod keeps trying.
+systems-webhook-move = Enter a new address
+systems-webhook-address = Address
+systems-webhook-address-how = It starts with https://. Notifications that are still waiting go there too.
+systems-webhook-renew = Replace the secret
+systems-webhook-renew-how = For 24 hours, each webhook is signed with both the new secret and the previous one.
 gateway-label = Gateway
 gateway-runs = Your programs call { $url }
 demo-customer-runs =
@@ -138,6 +165,10 @@ help-systems-add = Registers a program that keeps copies; customers then only ge
 help-systems-add-name = What you want to call it: letters and digits, with - _ or . between them
 help-systems-add-rights = It must also supply its part of every reply to a customer’s request
 help-systems-add-webhook = Notify it at this URL when something changes
+help-systems-webhook = Changes the address or the secret of a system’s webhook, without losing a notification
+help-systems-webhook-name = Its name in allod systems
+help-systems-webhook-url = Notify it at this URL from now on
+help-systems-webhook-new-secret = Create a new secret; the previous one also signs for 24 hours
 help-systems-remove = Removes a system and its keys, which declares that its copies are gone
 help-systems-remove-name = Its name in allod systems
 help-run-gateway = For a company: let its programs call this address using a key [default: as in config.toml]

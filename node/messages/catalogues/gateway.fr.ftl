@@ -81,6 +81,18 @@ node-gateway-lacks-scope = Cette clé n’a pas le droit { $scope }.
     .try = allod keys add NOM --scope { $scope }
 node-gateway-needs-system = Seule la clé d’un système peut faire cet appel.
     .try = allod systems add NOM, puis : allod keys add NOM --system NOM --scope DROIT
+node-gateway-call-reused = Cette Idempotency-Key a déjà servi pour un autre appel.
+    .try = une nouvelle Idempotency-Key, ou exactement la méthode, le chemin et le corps du premier appel
+node-gateway-call-under-way = Le premier appel avec cette Idempotency-Key est encore en cours.
+    .try = répétez l’appel après les secondes indiquées par Retry-After
+node-gateway-call-answer-lost = Le premier appel avec cette Idempotency-Key a fait sa modification, mais sa réponse est perdue. Il n’a pas été exécuté de nouveau.
+    .try = considérez l’appel comme fait ; avec une nouvelle Idempotency-Key, il serait exécuté une seconde fois
+node-gateway-call-outdated = Quelque chose a changé pour ce client depuis le premier appel avec cette Idempotency-Key. Ses informations ne sont donc pas remises de nouveau.
+    .try = une nouvelle Idempotency-Key ; le client apprendra qu’elles ont été remises une seconde fois
+node-gateway-call-too-many = Allod n’a plus de place pour retenir un autre appel de cette clé. Rien n’a été modifié.
+    .try = réessayez plus tard, car chaque appel est retenu pendant 24 heures
+system-no-webhook = { $name } n’a pas de webhook. Il n’y a donc pas de secret à remplacer.
+    .try = allod systems webhook { $name } --url https://crm.example/allod
 node-gateway-bad-webhook = L’adresse d’un webhook commence par https:// et compte au plus 2 048 octets.
     .try = allod systems add crm --webhook https://crm.example/allod
 node-gateway-private-webhook = Un webhook ne part que vers une adresse publique en https://, sauf si le réglage private_webhooks en autorise d’autres.
@@ -116,6 +128,21 @@ systems-webhook-fails = en échec : { $status ->
     [0] pas de réponse
    *[other] il répond { $status }
  }
+systems-webhook-moved = { $name } reçoit désormais ses notifications à cette adresse.
+systems-webhook-overlap = Chaque webhook est aussi signé avec l’ancien secret jusqu’à ce moment : { $until }. Donnez le nouveau à votre logiciel d’ici là.
+systems-title = Webhooks
+systems-lead = Où Allod prévient vos logiciels que quelque chose a changé.
+systems-webhook-set = Ce logiciel a un webhook.
+systems-webhook-none = Ce logiciel n’a pas de webhook.
+systems-webhook-failed = { $status ->
+    [0] La dernière notification est restée sans réponse.
+   *[other] La dernière notification a reçu le statut { $status }.
+ } Allod continue d’essayer.
+systems-webhook-move = Saisir une nouvelle adresse
+systems-webhook-address = Adresse
+systems-webhook-address-how = Elle commence par https://. Les notifications en attente y seront aussi envoyées.
+systems-webhook-renew = Remplacer le secret
+systems-webhook-renew-how = Pendant 24 heures, chaque webhook est signé avec le nouveau secret et avec l’ancien.
 gateway-label = Passerelle
 gateway-runs = Vos logiciels appellent { $url }
 demo-customer-runs =
@@ -138,6 +165,10 @@ help-systems-add = Déclare un tel logiciel ; les clients attendent ensuite qu�
 help-systems-add-name = Le nom que vous lui donnez : des lettres et des chiffres, séparés au besoin par - _ ou un point
 help-systems-add-rights = Il doit aussi fournir sa part de chaque réponse à la demande d’un client
 help-systems-add-webhook = Le prévenir à cette adresse quand quelque chose a changé
+help-systems-webhook = Change l’adresse ou le secret du webhook d’un système, sans perdre de notification
+help-systems-webhook-name = Son nom dans allod systems
+help-systems-webhook-url = Le prévenir désormais à cette adresse
+help-systems-webhook-new-secret = Créer un nouveau secret ; l’ancien signe aussi pendant 24 heures
 help-systems-remove = Retire un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
 help-systems-remove-name = Son nom dans allod systems
 help-run-gateway = Pour une entreprise : ses logiciels peuvent appeler cette adresse, avec une clé [par défaut : selon config.toml]

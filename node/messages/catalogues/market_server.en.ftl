@@ -57,9 +57,11 @@ market-server-link = { $state ->
 
 ## Help.
 
-help-market-serve = Runs a market, behind your own HTTPS proxy
+help-market-serve = Runs a market, with your certificate or behind your own HTTPS proxy
 help-market-serve-url = The address people use to reach it, such as https://market.example
-help-market-serve-listen = Where it listens for the proxy, such as 127.0.0.1:8400
+help-market-serve-listen = Where it listens, such as [::]:443, or 127.0.0.1:8400 for a proxy
+help-market-serve-tls-cert = Its certificate with its chain, as PEM; without one, it needs a proxy for HTTPS
+help-market-serve-tls-key = That certificate’s private key, as PEM
 help-market-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
 help-market-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
 help-market-serve-scale = For a busy shop’s own market: multiply the limits on new customers, boxes and traffic by this number, from 1 to 16

@@ -57,9 +57,11 @@ market-server-link = { $state ->
 
 ## Help.
 
-help-market-serve = Fait tourner un marché, derrière votre propre proxy HTTPS
+help-market-serve = Fait tourner un marché, avec votre certificat ou derrière votre propre proxy HTTPS
 help-market-serve-url = L’adresse à laquelle on le joint, par exemple https://market.example
-help-market-serve-listen = Où il écoute le proxy, par exemple 127.0.0.1:8400
+help-market-serve-listen = Où il écoute, par exemple [::]:443, ou 127.0.0.1:8400 pour un proxy
+help-market-serve-tls-cert = Son certificat et sa chaîne, en PEM. Sans certificat, il lui faut un proxy pour HTTPS
+help-market-serve-tls-key = La clé privée de ce certificat, en PEM
 help-market-serve-round = Les nouvelles demandes de devis paraissent ensemble, à cet intervalle ; 10m par défaut, 1h au plus
 help-market-serve-size = Il n’accepte plus rien de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
 help-market-serve-scale = Pour le marché d’une boutique très fréquentée : multiplier par ce nombre, de 1 à 16, les limites sur les nouveaux clients, les boîtes et le trafic

@@ -4,11 +4,15 @@ review-unknown = Nothing called { $id } is waiting for your review.
     .try = allod review
 review-first = Since the restore, no one has confirmed which systems hold customers’ data, so this reply could leave some out.
     .try = allod review
+review-gifts-first = Invoices are on hold until the restore has been reviewed.
+    .try = allod review
+review-mirror-first = Nothing was changed. Since the restore, this Allod has left the mirror’s database alone, because the Allod that made the backup may still be using it.
+    .try = if that one has stopped for good: allod review --approve mirror, then this command again; or add --yes to leave that database as it is and declare its copies gone
 
 ## Output.
 
 review-none = Nothing is waiting for your review.
-review-waits = The restore needs your review. Until then, some keys, counter codes or confirmations of deletion are on hold.
+review-waits = The restore needs your review. Until then, keys, counter codes, invoices, the mirror or confirmations of deletion are on hold.
     .try = allod review
 review-systems = Customers won’t be told their data has been removed until you confirm which systems keep copies. { $count ->
         [0] The backup doesn’t list any.
@@ -21,11 +25,28 @@ review-login = The login of { $name } is turned off, because you may have remove
     .try = allod review --approve { $id }, or allod staff remove { $name }
 review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
     .try = allod review --approve { $id }, or allod code remove { $id }
+review-mirror = The mirror’s database isn’t being updated, because the Allod that made the backup may still be using it.
+    .try = if that one has stopped for good: allod review --approve { $id }
+review-gifts = Invoices, and anything else you give or lend customers, are on hold. If you took something back after the backup and the customer was offline, take it back again.
+    .try = allod review --approve { $id }
+review-all = Remove what shouldn’t come back, then approve the rest at once: allod review --approve { $id }
+review-back = Customers who are back since the restore: { $back } of { $count }.
+review-restore-lost = Customers who joined after that date need to connect again.
+review-restore-off = Invoices and any mirror are on hold until your review. So are your keys ({ $keys }), counter codes ({ $codes }) and logins ({ $logins }). Create newer ones again.
+review-restore-gateway = The gateway will listen on { $address }, as before.
+review-restore-no-certificate = The gateway is off, because a backup doesn’t include its certificate and key.
+    .try = put them where { $file } says, and remove the # before “address” there
+review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both stop sharing with both.
+review-restore-next = What to do next:
+    {"  "}allod run       starts Allod. Leave that window open and use another for the next steps.
+    {"  "}allod review    lists what is on hold, and how many customers are back.
+review-restore-site = Customers pause what they lend you for three days, unless you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod domain
+review-restore-no-site = You have no verified website, so each customer pauses what they lend you for three days, unless they end the pause themselves.
 
 ## The page.
 
 review-title = Review what was restored
-review-why = A backup doesn’t include changes you made later. Until you approve each item, keys and counter codes stay turned off, and customers aren’t told their data has been removed.
+review-why = A backup doesn’t include changes you made later. Until you approve them, keys, counter codes and invoices stay on hold, and customers aren’t told their data has been removed.
 review-done = Everything has been reviewed
 review-page-systems = Systems that keep copies of customers’ data
 review-page-systems-how = { $count ->
@@ -39,6 +60,18 @@ review-page-login = Login of { $name }
 review-page-login-how = Remove it if this person has left, or got a new password after the backup.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
+review-page-mirror = Your database’s mirror
+review-page-mirror-how = Turn it on only if your old Allod has stopped for good. It’s emptied, and fills again as customers come back.
+review-page-gifts = Invoices, and what you lend customers
+review-page-gifts-how = They go out again to each customer as soon as they’re online. If you took something back after the backup and the customer was offline, take it back again first.
+review-page-all-how = Once you’ve removed what shouldn’t come back and reconnected any missing systems, you can approve the rest at once.
+review-page-all = Approve everything listed
+review-page-back = Customers back since the restore: { $back } of { $count }
+review-back-soon = Your new key is published. After your review, those who had verified your website are back within minutes of being online. Others take three days.
+review-back-later = After your review, a customer is back three days after their Allod first hears from yours, or sooner if they end the pause.
+review-back-by-hand = If a customer has also restored a backup, their invoices wait until you resume on their page. Check first that it’s really them.
+review-publish = Publish your new key on your website
+review-publish-why = It shows customers that the restored Allod is really yours. Without it, they pause what they lend you for three days.
 review-page-turn-on = Turn on
 review-page-remove = Remove
 review-page-removed = Removed.
@@ -47,5 +80,5 @@ review-page-approved = Approved.
 
 ## Help.
 
-help-review = Lists the keys, counter codes and systems waiting for your review after a restore
-help-review-approve = Turns this key or code back on; “systems” confirms that the list of systems is complete
+help-review = Lists what is waiting for your review after a restore, and how many customers are back
+help-review-approve = Turns this key, code or login back on; also takes systems, mirror, gifts or all

@@ -4,11 +4,15 @@ review-unknown = Rien de ce nom n’attend votre vérification : { $id }.
     .try = allod review
 review-first = Depuis la restauration, personne n’a confirmé quels systèmes détiennent des données de clients. Cette réponse pourrait donc en omettre.
     .try = allod review
+review-gifts-first = Les factures sont suspendues tant que la restauration n’a pas été vérifiée.
+    .try = allod review
+review-mirror-first = Rien n’a été modifié. Depuis la restauration, cet Allod ne touche pas à la base du miroir, car celui qui a fait la sauvegarde l’utilise peut-être encore.
+    .try = s’il est arrêté pour de bon : allod review --approve mirror, puis de nouveau cette commande ; ou ajoutez --yes pour laisser cette base telle quelle et déclarer que ses copies ont disparu
 
 ## Output.
 
 review-none = Rien n’attend votre vérification.
-review-waits = La restauration attend votre vérification. D’ici là, des clés, des codes de comptoir ou des confirmations de suppression sont suspendus.
+review-waits = La restauration attend votre vérification. D’ici là, des clés, des codes de comptoir, les factures, le miroir ou des confirmations de suppression sont suspendus.
     .try = allod review
 review-systems = Aucun client ne reçoit de confirmation de suppression tant que vous n’avez pas confirmé quels systèmes gardent des copies. { $count ->
         [0] La sauvegarde n’en connaît aucun.
@@ -21,11 +25,28 @@ review-login = Le compte de { $name } est désactivé, car vous l’avez peut-ê
     .try = allod review --approve { $id }, ou allod staff remove { $name }
 review-code = Le code de comptoir ({ $made }) est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
     .try = allod review --approve { $id }, ou allod code remove { $id }
+review-mirror = La base du miroir n’est pas mise à jour, car l’Allod qui a fait la sauvegarde l’utilise peut-être encore.
+    .try = s’il est arrêté pour de bon : allod review --approve { $id }
+review-gifts = Les factures, et tout ce que vous donnez ou prêtez à vos clients, sont suspendus. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le de nouveau.
+    .try = allod review --approve { $id }
+review-all = Retirez ce qui ne doit pas revenir, puis approuvez tout le reste : allod review --approve { $id }
+review-back = Clients de retour depuis la restauration : { $back } sur { $count }.
+review-restore-lost = Les clients arrivés après cette date doivent se relier de nouveau.
+review-restore-off = Les factures et l’éventuel miroir attendent votre vérification, tout comme vos clés ({ $keys }), vos codes de comptoir ({ $codes }) et vos comptes ({ $logins }). Ceux créés après la sauvegarde sont à refaire.
+review-restore-gateway = La passerelle écoutera sur { $address }, comme avant.
+review-restore-no-certificate = La passerelle est désactivée, car une sauvegarde ne contient ni son certificat ni sa clé.
+    .try = placez-les là où l’indique { $file }, et retirez-y le # devant « address »
+review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux ne partage plus rien avec aucun.
+review-restore-next = Et maintenant :
+    {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
+    {"  "}allod review    liste ce qui est suspendu, et le nombre de clients de retour.
+review-restore-site = Vos clients suspendent leurs prêts pendant trois jours, sauf si vous publiez votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod domain
+review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client suspend donc ses prêts pendant trois jours, sauf s’il lève lui-même la pause.
 
 ## The page.
 
 review-title = Vérifiez ce que la sauvegarde a rétabli
-review-why = Une sauvegarde ignore ce que vous avez changé ensuite. Les clés et les codes de comptoir restent désactivés, et vos clients ne reçoivent pas de confirmation de suppression, tant que vous n’avez pas approuvé chaque point.
+review-why = Une sauvegarde ignore ce que vous avez changé ensuite. Tant que vous ne les avez pas approuvés, les clés, les codes de comptoir et les factures restent suspendus, et vos clients ne reçoivent pas de confirmation de suppression.
 review-done = Tout est vérifié
 review-page-systems = Systèmes qui gardent des copies des données de vos clients
 review-page-systems-how = { $count ->
@@ -39,6 +60,18 @@ review-page-login = Compte de { $name }
 review-page-login-how = Retirez-le si cette personne est partie, ou a reçu un nouveau mot de passe après la sauvegarde.
 review-page-code = Code de comptoir ({ $made })
 review-page-code-how = Retirez-le si vous l’aviez déjà fait après la sauvegarde.
+review-page-mirror = Le miroir dans votre base de données
+review-page-mirror-how = Ne l’activez que si votre ancien Allod est arrêté pour de bon. Il est vidé, puis se remplit au retour de vos clients.
+review-page-gifts = Vos factures, et ce que vous prêtez à vos clients
+review-page-gifts-how = Chaque client les reçoit de nouveau dès qu’il est en ligne. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le d’abord de nouveau.
+review-page-all-how = Une fois retiré ce qui ne doit pas revenir, et reliés les systèmes qui manquent, vous pouvez approuver tout le reste en une fois.
+review-page-all = Approuver toute la liste
+review-page-back = Clients de retour depuis la restauration : { $back } sur { $count }
+review-back-soon = Votre nouvelle clé est publiée. Après votre vérification, ceux qui avaient vérifié votre site reviennent en quelques minutes dès qu’ils sont en ligne. Pour les autres, comptez trois jours.
+review-back-later = Après votre vérification, un client est de retour trois jours après le premier contact entre son Allod et le vôtre, ou plus tôt s’il lève la pause.
+review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, ses factures attendent que vous repreniez depuis sa page. Vérifiez d’abord qu’il s’agit bien de lui.
+review-publish = Publiez votre nouvelle clé sur votre site web
+review-publish-why = Elle prouve à vos clients que l’Allod restauré est bien le vôtre. Sans elle, ils suspendent leurs prêts pendant trois jours.
 review-page-turn-on = Activer
 review-page-remove = Retirer
 review-page-removed = C’est retiré.
@@ -47,5 +80,5 @@ review-page-approved = C’est approuvé.
 
 ## Help.
 
-help-review = Liste les clés, codes de comptoir et systèmes à vérifier après une restauration
-help-review-approve = Réactive cette clé ou ce code ; « systems » confirme que leur liste est complète
+help-review = Liste ce qui est à vérifier après une restauration, et le nombre de clients de retour
+help-review-approve = Réactive cette clé, ce code ou ce compte ; accepte aussi systems, mirror, gifts ou all

@@ -58,7 +58,7 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let asks = context.overview().await?.asks.clone();
+    let asks = context.open_asks().await?;
     let title = msg!("page-asks-title", count = asks.len());
     context.screen(Tab::Companies, &title).show(html! {
         (back("/", "page-place-today"))

@@ -33,6 +33,7 @@ mod selling;
 mod settings;
 mod shop;
 mod staff;
+mod systems;
 
 use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups, ZIP_FORMAT,
@@ -91,6 +92,7 @@ impl Features for Computer {
             review::routes,
             selling::routes,
             staff::routes,
+            systems::routes,
         ])
     }
 

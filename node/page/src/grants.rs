@@ -109,6 +109,9 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         (true, "page-taken-you", say(msg!("page-taken-you-at", at))),
         match heard {
             true => (true, "page-taken-heard", html! {}),
+            false if view.unrecognised.is_some() => {
+                (false, "page-taken-unheard", say_about("unrecognised-taken", peer))
+            }
             false if asked.has("kept") => (false, "page-markets-taken", say_about("page-markets-taken-how", peer)),
             false if context.is_phone() => (false, "page-taken-unheard", late(say_about("phone-taken-unsent", peer))),
             false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),

@@ -9,6 +9,9 @@ use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes,
 
 const HERE: &str = "/settings/markets";
 
+/// Reading so many relationships takes half of the time that a screen has.
+const PEERS_READ_MAX: u64 = 500;
+
 pub fn routes() -> Routes {
     Routes::new().get_post(HERE, list, add).post("/settings/markets/remove", remove)
 }
@@ -48,9 +51,12 @@ pub fn way(peer: &PeerJson) -> Markup {
 /// The query's `market` only fills the form.
 async fn list(context: PageContext, given: FormData) -> PageResult {
     let markets = context.items(ListMarkets::new()).await?;
-    let peers = context.items(ListPeers::new()).await?;
+    // Finding the markets that others have named takes reading every relationship.
+    let counts = if context.is_company() { context.call(allod_api::ShowStatus::new()).await?.peers } else { None };
+    let is_large = counts.is_some_and(|peers| peers.paired > PEERS_READ_MAX);
+    let peers = if is_large { Vec::new() } else { context.items(ListPeers::new()).await? };
     let by_invitation = markets::by_invitation(&markets, &peers);
-    let none = if by_invitation.is_empty() { "page-markets-none" } else { "page-markets-none-own" };
+    let none = if by_invitation.is_empty() && !is_large { "page-markets-none" } else { "page-markets-none-own" };
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))

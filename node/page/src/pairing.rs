@@ -100,7 +100,8 @@ pub fn code_fields(typed: &str) -> Markup {
 
 /// Offers the companies that are unreachable. The list is the same for any code, so an inviter cannot steer the choice.
 async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
-    let mut missed = context.items(ListPeers::new()).await?;
+    // A company has too many customers to list those that it can't reach.
+    let mut missed = if context.is_company() { Vec::new() } else { context.items(ListPeers::new()).await? };
     missed.retain(PeerJson::is_missed);
     let link = |peer| moved_path(peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()));
     Ok(html! {
@@ -140,8 +141,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     if let Some(peer) = moved {
         return moved_page(context, peer, typed, wrong).await;
     }
-    // A company has too many customers to list those that it can't reach.
-    let missed = if context.is_company() { Markup::default() } else { missed(context, typed).await? };
+    let missed = missed(context, typed).await?;
     context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-connect-title")) }
@@ -423,7 +423,7 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
 /// Waits for an open ask of this company, and returns its id.
 async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageError> {
     loop {
-        if let Some(ask) = context.overview().await?.asks.iter().find(|ask| ask.peer == peer) {
+        if let Some(ask) = context.open_asks().await?.iter().find(|ask| ask.peer == peer) {
             return Ok(ask.ask.clone());
         }
         context.client.environment().sleep(LOOK_EVERY).await;

@@ -1,5 +1,6 @@
 //! Notes and actions on the page for doubts about who restored a backup.
 
+pub(crate) mod unrecognised;
 pub(crate) mod untold;
 
 use allod_api::{AcceptBackup, DoubtJson, PeerJson};
@@ -16,7 +17,8 @@ pub fn routes() -> Routes {
 pub fn first(peer: &PeerJson) -> Option<Markup> {
     // That her own loans are paused matters more than that the company's are.
     let is_first = is_news(peer) || peer.state != PeerState::Restored;
-    peer.doubts.first().filter(|_| is_first).map(|doubt| sentence(&peer.peer, doubt))
+    let doubt = || peer.doubts.first().filter(|_| is_first).map(|doubt| sentence(&peer.peer, doubt));
+    unrecognised::short(peer).or_else(doubt)
 }
 
 fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
@@ -31,9 +33,17 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
         context.post_button("actions", "second", path(action), html! { span { (say_about("page-doubt-yes", name)) } })
     };
     html! {
+        (unrecognised::note(peer))
+        @if let Some(check) = peer.restore_check.as_ref().filter(|check| check.confirmed.is_some()) {
+            @let at = locale().day(&check.confirmed);
+            (remark(msg!("domain-restore-confirmed", peer = name, site = check.site(), at)))
+        }
         @for doubt in &peer.doubts {
             div.note {
                 p { (sentence(name, doubt)) }
+                @if let Some(check) = peer.restore_check.as_ref().filter(|_| doubt.id == DoubtJson::PAUSED) {
+                    (paragraph(msg!("domain-restore-awaited", site = check.site())))
+                }
                 @match doubt.id.as_str() {
                     DoubtJson::PAUSED => (yes("resume")),
                     DoubtJson::BACKUP_WAITS => (yes("accept-backup")),

@@ -118,6 +118,8 @@ async fn one(context: PageContext, id: String) -> PageResult {
         context.hand_over(Handover::Request(letter)).await?;
     }
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
+    // The note is an addition, so the request is shown even if its company can't be read.
+    let company = if request.next.is_some() { context.peer(&request.who).await.ok() } else { None };
     let day = |at: &Time| html! { span.soft { (locale().day(at)) } };
     let quotation = |words: &str| html! { @if !words.is_empty() { p { (quoted(words)) } } };
     let explained = |one: &ExplanationJson| {
@@ -137,6 +139,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }
             @if request.corrects_check() { (bold_line("checked-needs-new")) }
+            @if let Some(company) = &company { (crate::peers::unrecognised::note(company)) }
         }
         ol.way {
             li { b { (about("page-request-sent")) } (day(&request.asked)) (quotation(&request.text)) }

@@ -43,7 +43,9 @@ async function http([method, url], headers, body, most, signal) {
   }
   try {
     ended.signal.throwIfAborted();
-    const options = { method, headers, body, credentials: "omit", redirect: "manual", signal: stop.signal };
+    // A browser may keep a file for weeks, and would then miss a company's new key.
+    const cache = url.endsWith("/.well-known/allod.json") ? "no-store" : "default";
+    const options = { method, headers, body, cache, credentials: "omit", redirect: "manual", signal: stop.signal };
     const answer = await fetch(url, options);
     const [chunks, parts] = [answer.body?.getReader(), []];
     for (let size = 0; chunks && size < most; ) {

@@ -2,6 +2,14 @@
 //!
 //! A SIGINT ends a node at once if it is already stopping. A SIGHUP that was ignored before the program started
 //! (`nohup`) stays ignored. On Windows, Ctrl-Break and a shutdown count as SIGTERM, and a closed console as SIGHUP.
+//!
+//! A server takes SIGHUP as the order to reload, unless the signal comes from its terminal being closed.
+
+use std::{io, time::Duration};
+
+use tokio::time::{Instant, sleep};
+
+use crate::terminal;
 
 #[cfg_attr(unix, path = "signals/unix.rs")]
 #[cfg_attr(windows, path = "signals/windows.rs")]
@@ -13,6 +21,10 @@ pub use self::system::Signals;
 
 /// The exit code of a program that Ctrl-C ended.
 pub(crate) const INTERRUPTED: i32 = 130;
+
+/// How long after a SIGHUP a server watches its terminal. Some terminals send the signal just before they close.
+const CLOSES_WITHIN: Duration = Duration::from_secs(2);
+const WATCH_EVERY: Duration = Duration::from_millis(50);
 
 /// The signal that was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +50,43 @@ impl Signals {
     /// writes are durable.
     pub async fn farewell(mut self) -> Farewell {
         let told = self.next().await;
+        self.leave(told)
+    }
+
+    /// Like [`Self::farewell`], for a company's node or a market. Each SIGHUP calls `reload`, also under `nohup`. It
+    /// stops the server only if the terminal that the server has now is closed.
+    ///
+    /// # Errors
+    /// If SIGHUP can't be received.
+    pub fn farewell_of_server(mut self, reload: impl AsyncFn()) -> io::Result<impl Future<Output = Farewell>> {
+        let is_at_terminal = !self.hear_hang_up()? && terminal::is_present();
+        Ok(async move {
+            let mut watched_until = Instant::now();
+            let told = loop {
+                let closed = async {
+                    while is_at_terminal && Instant::now() < watched_until {
+                        if !terminal::is_present() {
+                            return;
+                        }
+                        sleep(WATCH_EVERY).await;
+                    }
+                    std::future::pending().await
+                };
+                let told = tokio::select! {
+                    told = self.next() => told,
+                    () = closed => break StopSignal::HangUp,
+                };
+                if told != StopSignal::HangUp || cfg!(windows) {
+                    break told;
+                }
+                reload().await;
+                watched_until = Instant::now() + CLOSES_WITHIN;
+            };
+            self.leave(told)
+        })
+    }
+
+    fn leave(mut self, told: StopSignal) -> Farewell {
         tokio::spawn(async move {
             while self.next().await != StopSignal::Interrupt {}
             std::process::exit(INTERRUPTED);

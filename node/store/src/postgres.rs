@@ -18,6 +18,7 @@ mod connection;
 mod database;
 mod failure;
 mod fault;
+mod fetched;
 mod lease;
 mod marks;
 mod rows;

@@ -37,6 +37,9 @@ pub(super) struct Census {
     /// The `status` commands that wait for the end of the count.
     waiting: Vec<Ticket>,
     paired: i64,
+    /// See [`StatusView::peers_back`].
+    back: i64,
+    away: i64,
     /// The petnames of the peers that know a newer state of this home than it has itself.
     older_than: BTreeMap<RelationshipId, String>,
     given: OpenGrants,
@@ -113,6 +116,11 @@ impl Census {
     fn count_peer(&mut self, peer: Relationship, times: i64) {
         if matches!(peer.state, PeerState::Paired | PeerState::Frozen | PeerState::Restored) {
             self.paired += times;
+        }
+        match peer.state {
+            PeerState::Paired if !peer.is_paused_there() => self.back += times,
+            PeerState::Paired | PeerState::Restored => self.away += times,
+            _ => {}
         }
         if times < 0 {
             self.older_than.remove(&peer.id);
@@ -191,6 +199,8 @@ impl Live {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
             peers_paired: whole(census.paired),
+            peers_back: whole(census.back),
+            peers_away: whole(census.away),
             peers_online: self.sessions.online() as u64,
             records: counts.records,
             fields: counts.fields,

@@ -89,6 +89,11 @@ impl Live {
                 tx.audit.actor = Some(actor);
                 return self.command(tx, ticket, *command);
             }
+            AnyCommand::Riding(rider, command) => {
+                let before = tx.written();
+                self.command(tx, ticket, *command)?;
+                return if tx.written() == before { Ok(()) } else { rider.write(tx) };
+            }
             AnyCommand::ReadAudit { customer, by, page } => {
                 // A step that is refused writes nothing, and would lose the lines that wait.
                 audit::list(tx, customer.as_deref(), by.as_deref(), &command::Page { limit: 0, ..page.clone() })?;
@@ -300,7 +305,13 @@ impl Live {
     }
 
     fn absence(&self, id: RelationshipId) -> Hindrance {
-        if self.is_within_reach(id) { Hindrance::Unanswered } else { Hindrance::Offline }
+        if self.is_within_reach(id) {
+            Hindrance::Unanswered
+        } else if self.denials.are_repeated(id) {
+            Hindrance::Unrecognised
+        } else {
+            Hindrance::Offline
+        }
     }
 
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> StepResult<Vec<PeerView>> {
@@ -336,6 +347,7 @@ impl Live {
             return Err(Refusal::NotSuspended { peer: peer.to_owned() }.into());
         }
         let relationship = Relationship::paired(tx, peer)?;
+        self.give_owed(tx, &relationship)?;
         for terms in suspended {
             going.push(self.lend(tx, &relationship, terms)?.0);
         }

@@ -59,11 +59,12 @@ impl Live {
         let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
         let routes = relationship.boxes.routes(&relationship.box_seed());
         let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
-        let addresses = if turn % turns == 0 {
+        let (addresses, is_at_other_shard) = if turn % turns == 0 {
             addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
         } else {
-            Vec::new()
+            (Vec::new(), false)
         };
+        let routes = self.routes_of_turn(tx, relationship.id, is_at_other_shard, routes)?;
         let outbound_id = self.outbound_id();
         self.dialler.dialling(outbound_id, relationship.id);
         tx.effect(dial(outbound_id, addresses, routes));
@@ -126,15 +127,20 @@ impl Live {
     }
 }
 
-/// The addresses for one turn of dials. Some turns may go to the other shards of a company.
-fn addresses_of_turn(tx: &Tx<'_>, peer: &Relationship, turn: usize, met_stranger: bool) -> StoreResult<Vec<String>> {
+/// The addresses for one turn of dials. Some turns may go to the other shards of a company, which the flag says.
+fn addresses_of_turn(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    turn: usize,
+    met_stranger: bool,
+) -> StoreResult<(Vec<String>, bool)> {
     let told = &peer.their_profile.addresses;
     if peer.their_profile.kind != NodeKind::Vendor {
-        return Ok(peer.whereabouts.to_dial(told, turn, met_stranger));
+        return Ok((peer.whereabouts.to_dial(told, turn, met_stranger), false));
     }
     Ok(match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
-        DialTarget::Other(addresses) => addresses,
-        DialTarget::Own(turn) if met_stranger => peer.whereabouts.to_dial_past_one(told, turn),
-        DialTarget::Own(turn) => peer.whereabouts.to_dial(told, turn, false),
+        DialTarget::Other(addresses) => (addresses, true),
+        DialTarget::Own(turn) if met_stranger => (peer.whereabouts.to_dial_past_one(told, turn), false),
+        DialTarget::Own(turn) => (peer.whereabouts.to_dial(told, turn, false), false),
     })
 }

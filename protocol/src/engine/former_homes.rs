@@ -1,7 +1,7 @@
 //! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
 //! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses with
-//! its old keys every hour.
+//! its old keys every hour. That goes on for the full time if the company's domain ends the pause early.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -13,7 +13,10 @@ use crate::{
         time::Timestamp,
     },
     operations::restore::{claim, former_keys::FormerKeys},
-    peer::relationship::{KeySet, Relationship},
+    peer::{
+        relationship::{KeySet, Relationship},
+        restore_key,
+    },
     step::{
         effect::{Channel, Effect, Message, SessionRef},
         table::{Key, Table},
@@ -53,11 +56,12 @@ impl Live {
         for (key, former) in rows {
             let id = RelationshipId::from_bytes(key.sixteen(0));
             let open = Relationship::find(tx, id)?.filter(claim::is_open);
-            let Some(until) = open.and_then(|relationship| relationship.doubts.paused_until) else {
+            let until = open.as_ref().and_then(|relationship| relationship.doubts.paused_until);
+            if until.is_none() && !(open.is_some() && restore_key::ended_early(tx, id)?) {
                 former.expire(tx, id, now.wall);
                 continue;
-            };
-            if now.wall < until {
+            }
+            if let Some(until) = until.filter(|until| now.wall < *until) {
                 self.probes.pause_ends = Some(self.probes.pause_ends.map_or(until, |first| first.min(until)));
             }
             if !self.probes.is_probing(id) {

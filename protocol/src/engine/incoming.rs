@@ -71,14 +71,18 @@ impl Live {
             return self.greet_chooser(tx, id);
         }
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
-            let (id, link) = (hello.relationship, hello.link);
-            let welcomed = match SessionAnswer::decode(bytes) {
-                Ok(SessionAnswer::Welcome { noise }) => self.sessions.welcomed(hello, &noise, tx.now.running).ok(),
+            let (id, link, has_pairings_keys) = (hello.relationship, hello.link, hello.has_pairings_keys());
+            let answer = SessionAnswer::decode(bytes);
+            let welcomed = match &answer {
+                Ok(SessionAnswer::Welcome { noise }) => self.sessions.welcomed(hello, noise, tx.now.running).ok(),
                 _ => None,
             };
             match welcomed {
                 Some(session) => self.proved(tx, session)?,
                 None => self.not_welcome(tx, id, link)?,
+            }
+            if matches!(answer, Ok(SessionAnswer::Unknown)) {
+                self.denied(tx, id, link, has_pairings_keys)?;
             }
             return Ok(());
         }
@@ -140,7 +144,11 @@ impl Live {
             SessionRequest::Hello { route, generation, session, noise } => {
                 let session = SessionRef { id: session, link };
                 let answer = match Relationship::routed(tx, route)? {
-                    Some(peer) if self.may_greet(tx, link, peer.id)? && self.has_share(tx, link, peer.id) => {
+                    Some(peer) if self.may_greet(tx, link, peer.id)? => {
+                        if !self.has_share(tx, link, peer.id) {
+                            tx.effect(Effect::Refuse { exchange });
+                            return Ok(());
+                        }
                         match restore::keys_to_answer(tx, &peer, generation)?
                             .and_then(|set| self.sessions.answer_hello(tx, &peer, session, &set, &noise))
                         {
@@ -150,9 +158,9 @@ impl Live {
                     }
                     _ => None,
                 };
-                match answer {
+                // An unknown route is answered like a failed handshake.
+                match answer.or_else(|| self.denies_over(link).then(|| SessionAnswer::Unknown.encode())) {
                     Some(bytes) => tx.effect(Effect::Answer { exchange, message: Message::Bytes(bytes) }),
-                    // An unknown route is answered like a failed handshake.
                     None => tx.effect(Effect::Refuse { exchange }),
                 }
             }

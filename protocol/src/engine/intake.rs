@@ -60,6 +60,9 @@ impl Live {
         if matches!(source, Source::Kept { is_fresh: false, .. }) {
             noted.false_claim_at = noted_before.false_claim_at;
         }
+        if matches!(source, Source::Kept { is_fresh: true, .. }) {
+            self.recognised(tx, id)?;
+        }
         let mut wanted = self.take_entries(tx, (id, session), &sync, &mut noted)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             self.sessions.drop_peer(id);

@@ -68,6 +68,8 @@ impl Job {
                 None => tx.delete(key),
                 after => tx.put(key, &Self::Pack { after }),
             },
+            // It needs the sessions, so `Live::job` runs it.
+            Self::GiveAgain { .. } => {}
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
@@ -160,6 +162,13 @@ impl Live {
             Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
             // Loose rows can be read, so the room is left to what needs it. The next start packs them.
             Some((key, Job::Pack { .. })) if self.is_short_of_room || self.is_disk_full => tx.delete(&key),
+            Some((key, Job::GiveAgain { after })) => {
+                match self.give_again_to_some(tx, after)? {
+                    None => tx.delete(&key),
+                    after => tx.put(&key, &Job::GiveAgain { after }),
+                }
+                self.last_job = Some(key);
+            }
             Some((key, job)) => {
                 job.step(tx, &key)?;
                 self.last_job = Some(key);

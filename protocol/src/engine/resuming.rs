@@ -106,7 +106,7 @@ impl Live {
             return Err(Misbehaviour::NotAllowed.into());
         }
         if let Some(admitted) = admitted {
-            admitted.taken(tx, &mut relationship);
+            admitted.taken(tx, &mut relationship)?;
             self.probes.next_at = Some(tx.now.running);
         }
         let began = log::own(tx, &relationship)?.log != before;

@@ -16,7 +16,7 @@ use crate::{
         log::{self, HeadReceived},
         postings::{Owed, Postings},
         relationship::{PeerRef, Relationship},
-        watch_event,
+        restore_key, watch_event,
     },
     sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
     step::{
@@ -59,6 +59,7 @@ impl Live {
         let was_live = self.sessions.is_live(id);
         // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        self.recognised(tx, id)?;
         let own = log::own(tx, &relationship)?;
         if resuming {
             // So far it has proved only the restore keys.
@@ -102,6 +103,7 @@ impl Live {
             expiry::tell_early_ends(tx, &relationship)?;
             offers::catch_up(tx, &relationship)?;
             delivery::leaves(tx, &relationship)?;
+            self.give_owed(tx, &relationship)?;
             self.cut_all(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
@@ -172,6 +174,7 @@ impl Live {
         if stale {
             let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
                 .with_some(sets::tell(tx, relationship.id)?)
+                .with_some(restore_key::tell(tx, &relationship)?)
                 .with_some(relationship.box_list());
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
@@ -261,6 +264,7 @@ impl Live {
                     peer => self.pair_if_both(tx, peer)?,
                 },
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
+                Note::PauseDue => self.probes.next_at = Some(tx.now.running),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::MarketsChanged => self.markets_changed(tx)?,
                 Note::Wish(id) => {

@@ -10,7 +10,7 @@ use crate::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
-        watch_event,
+        restore_key, watch_event,
     },
     sharing::{
         grant::{Ended, Grant},
@@ -69,6 +69,7 @@ impl EntryHandler for Profile {
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         peer.describe(said.body().clone(), said.extras());
         domain::plan_check(tx, peer)?;
+        restore_key::heard(tx, peer, said.extras().get())?;
         peer.save(tx);
         Ok(())
     }

@@ -47,6 +47,8 @@ struct Wanted {
     refusals: u32,
     /// Hellos through a market that failed since the last sync. The market may have failed them.
     unanswered: u32,
+    /// Whether a company has said since the last sync that it does not know a hello's keys.
+    was_denied: bool,
     /// When it refused the first hello.
     refused_since: Option<Duration>,
     problem: Option<(&'static str, Timestamp)>,
@@ -257,6 +259,16 @@ impl Dialler {
         }
     }
 
+    /// Resets the backoff at the first denial. A company that was away for long may be back from a backup, and the
+    /// next hello has the keys for that.
+    pub(crate) fn denied(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.wanted.get_mut(&peer)
+            && !std::mem::replace(&mut contact.was_denied, true)
+        {
+            contact.start_over(running, running + FIRST);
+        }
+    }
+
     /// Records that a hello through a market failed, which is no refusal.
     pub(crate) fn unanswered(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
         self.failed(peer, "peer-unreachable", now, rng);
@@ -304,7 +316,7 @@ impl Dialler {
             contact.failures = contact.brief;
             contact.calls = 0;
             (contact.refusals, contact.unanswered) = (0, 0);
-            contact.refused_since = None;
+            (contact.refused_since, contact.was_denied) = (None, false);
             contact.problem = None;
             contact.next = None;
             (contact.dismissal, contact.visit) = (None, None);

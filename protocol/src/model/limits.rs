@@ -194,6 +194,10 @@ pub(crate) const REKEYS_AHEAD_MAX: u64 = 8;
 pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
 /// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
+/// The longest wait between two looks for a restore's key. It leaves time to end a pause within ten minutes.
+pub const RESTORE_LOOK_EVERY: Duration = Duration::from_secs(360);
+/// Most keys of restores that a company's file names. They fill less than two thirds of it.
+pub const RESTORE_KEYS_MAX: usize = 128;
 /// How long the keys that a peer's restore replaced are kept.
 pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
 /// Most replaced homes of one peer whose keys are kept. A hello may cost a handshake for each.

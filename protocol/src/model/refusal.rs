@@ -155,6 +155,7 @@ refusals! {
     OnlyCompanies { } = "only-companies", Usage;
     NoMirror { } = "mirror-none", NotFound;
     NoSystem { name: Text } = "system-unknown", NotFound;
+    NoWebhook { name: Text } = "system-no-webhook", Usage;
     SystemNameTaken { name: Text } = "system-name-taken", AlreadyExists;
     BadSystemName { name: Text } = "system-bad-name", Usage;
     TooManySystems { most: Number } = "system-too-many", Conflict;
@@ -357,6 +358,10 @@ refusals! {
     TooManyGrants { peer: Text } = "too-many-grants", Conflict;
     /// The company was restored, and has not said yet which systems hold data.
     SystemsUnreviewed { } = "review-first", Conflict;
+    /// The company was restored, and has not said yet that its gifts go on.
+    GiftsUnreviewed { } = "review-gifts-first", Conflict;
+    /// The company was restored, and the mirror's database may belong to a copy that still runs.
+    MirrorUnreviewed { } = "review-mirror-first", Conflict;
     /// Nothing of this name waits for review after a restore.
     NothingToReview { id: Text } = "review-unknown", NotFound;
     /// A round of asking all customers has not ended yet, and has asked this many.

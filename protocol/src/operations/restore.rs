@@ -14,9 +14,10 @@
 
 pub(crate) mod claim;
 pub(crate) mod former_keys;
+pub(crate) mod giving;
 mod statement;
 
-use allod_crypto::{ChainValue, RelationshipSecret};
+use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
 use statement::stated;
 pub(crate) use statement::{has_begun, resume, resumed};
 
@@ -34,6 +35,7 @@ use crate::{
         incarnation::{FormerLog, Incarnation, forget_routes, is_resumed, logs, waits},
         log,
         relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing},
+        restore_key,
     },
     sharing::grant::Grant,
     step::{
@@ -118,6 +120,12 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
 }
 
+/// How far a restore has come. It is never stored, since it holds the secret key of a company's restore.
+pub struct Cursor {
+    after: RelationshipId,
+    signer: Option<SigningIdentity>,
+}
+
 /// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next
 /// cursor.
 pub fn begin(
@@ -126,11 +134,12 @@ pub fn begin(
     kind: NodeKind,
     now: Now,
     rng: &mut dyn rand_core::CryptoRng,
-    after: Option<RelationshipId>,
-) -> StoreResult<(Batch, Option<RelationshipId>)> {
+    cursor: Option<Cursor>,
+) -> StoreResult<(Batch, Option<Cursor>)> {
     /// How many relationships one page has. Each writes one row per grant, and a few more.
     const AT_ONCE: usize = 8;
     let mut tx = Tx::new(view, vault, rng, now);
+    let (after, mut signer) = cursor.map_or((None, None), |cursor| (Some(cursor.after), cursor.signer));
     if after.is_none() {
         crate::operations::migrate_ids::older_home(&mut tx)?;
         // An invitation that was used after the backup must not be open again.
@@ -139,18 +148,25 @@ pub fn begin(
         crate::exchanges::wishes::restored(&mut tx)?;
         if kind == NodeKind::Vendor {
             crate::operations::review::begin(&mut tx)?;
+            signer = Some(restore_key::draw(&mut tx));
         }
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };
     for relationship in page {
-        begin_one(&mut tx, relationship, kind).map_err(StepError::into_fault)?;
+        begin_one(&mut tx, relationship, kind, signer.as_ref()).map_err(StepError::into_fault)?;
     }
     let (writes, _) = tx.finish();
-    Ok((writes, next))
+    Ok((writes, next.map(|after| Cursor { after, signer })))
 }
 
-fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> StepResult<()> {
+fn begin_one(
+    tx: &mut Tx<'_>,
+    mut relationship: Relationship,
+    kind: NodeKind,
+    signer: Option<&SigningIdentity>,
+) -> StepResult<()> {
+    let was_restored = relationship.state == PeerState::Restored;
     let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
     match relationship.state {
         PeerState::Pending => return Ok(relationship.erase(tx)?),
@@ -165,6 +181,7 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     if older {
         relationship.frozen = None;
     }
+    incarnation.was_doubted = relationship.doubts.paused_until.is_some() || was_restored && incarnation.was_doubted;
     relationship.doubts = Doubts::default();
     former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
     let known = cases::statement(tx, relationship.id)?;
@@ -176,6 +193,8 @@ fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) ->
     capability_entries::begin_log(tx, &relationship, &known)?;
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
+    } else if let Some(signer) = signer {
+        restore_key::sign(tx, &relationship, signer)?;
     }
     if kind == NodeKind::Vendor && relationship.can_be_dialled() {
         tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));

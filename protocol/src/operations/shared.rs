@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
-    peer::{about, domain, markets, pairing::code},
+    peer::{about, domain, markets, pairing::code, restore_key},
     sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
         shared::{self, Membership, Sort},
@@ -33,6 +33,7 @@ const SORTS: &[Sort] = &[
     api_keys::SHARED,
     staff::SHARED,
     domain::SHARED,
+    restore_key::SHARED,
     mirror::SHARED,
     markets::SHARED,
     code::SHARED,

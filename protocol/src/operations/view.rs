@@ -4,11 +4,17 @@
 
 mod check;
 mod latest;
+pub mod stepwise;
 mod tasks;
+mod unrecognised;
 
 use std::{cmp::Reverse, collections::BTreeMap, mem, time::Duration};
 
-pub use self::{check::Verify, latest::Latest, tasks::*};
+pub use self::{
+    check::{Verify, verify_counts},
+    latest::Latest,
+    tasks::*,
+};
 use crate::{
     dispatch::kinds::{self, Body},
     exchanges::{rights::needs_letters, rules::Ruled},
@@ -28,6 +34,7 @@ use crate::{
         entry_handler::{Lines, LogLine, Names},
         incarnation, log,
         relationship::{Freeze, Relationship},
+        restore_key,
     },
     record,
     sharing::{
@@ -130,6 +137,7 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         kind: confirmed.then_some(relationship.their_profile.kind),
         calls_itself: relationship.their_profile.name.clone(),
         domain: domain::standing(tx, relationship)?,
+        restore_check: restore_key::view(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
         via: sessions.of(relationship.id).map(|id| if id.link.is_through_market() { Via::Market } else { Via::Direct }),
@@ -152,6 +160,7 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         concerns: concern::about(tx, relationship)?,
         last_problem: dialler.problem(relationship.id),
         untold: untold(tx, relationship)?,
+        unrecognised: unrecognised::notice(tx, relationship, &given)?,
     })
 }
 
@@ -330,9 +339,13 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
 /// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
 /// is listed.
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
+    access_among(tx, path, &Grant::all(tx)?)
+}
+
+fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
     let whose = about::audience(tx, &path.record)?;
     let mut all = Vec::new();
-    for grant in Grant::all(tx)?.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
+    for grant in grants.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
         if grant.direction == Direction::Held || may_have_gone(tx, whose, &grant, path)? {
             all.push(grant);
         }
@@ -439,12 +452,20 @@ impl Task for Log {
 }
 
 pub(crate) fn entries(tx: &Tx<'_>, Log { peer, since, page }: &Log) -> StepResult<Listing<EntryView>> {
+    Ok(page.of(entries_since(tx, &Relationship::named_or_all(tx, peer.as_deref())?, *since)?, entry_cursor))
+}
+
+fn entries_since(tx: &Tx<'_>, peers: &[Relationship], since: Option<Timestamp>) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
-    for relationship in &Relationship::named_or_all(tx, peer.as_deref())? {
+    for relationship in peers {
         views.extend(entries_of(tx, relationship, |at, _| since.is_none_or(|since| at >= since))?);
     }
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
-    Ok(page.of(views, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
+    Ok(views)
+}
+
+fn entry_cursor(view: &EntryView) -> String {
+    format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))
 }
 
 /// The wanted entries of one relationship, log by log.

@@ -129,6 +129,11 @@ pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<D
     proof_for(tx, peer)
 }
 
+/// The name of the company's own domain.
+pub(crate) fn own_name(tx: &Tx<'_>) -> StoreResult<Option<String>> {
+    Ok(own(tx)?.map(|own| own.claim.domain))
+}
+
 /// What a company does with its own domain. The output is its claim afterwards.
 #[derive(Debug)]
 pub enum Ours {
@@ -211,6 +216,13 @@ impl Checks {
 fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
     let proof = peer.their_domain.as_ref().filter(|proof| tx.wall() < proof.until && is_domain(&proof.domain))?;
     (peer.their_profile.kind == NodeKind::Vendor).then(|| Claim { domain: proof.domain.clone(), key: proof.key })
+}
+
+/// The domain that a peer has proven and still claims. A later denial does not count, since a web site may be lost
+/// with the same disk as the peer's home.
+pub(crate) fn proven(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<String>> {
+    let Some(claim) = claim_of(tx, peer) else { return Ok(None) };
+    Ok(Checks::of(tx, peer.id)?.proven.map(|(proven, _)| proven.domain).filter(|domain| *domain == claim.domain))
 }
 
 /// Plans a check if the peer's profile holds a claim that has not had one.

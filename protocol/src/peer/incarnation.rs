@@ -6,12 +6,14 @@ use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId, RouteId},
+        path::Selector,
+        purpose::Purpose,
     },
     peer::{
         log,
         relationship::{KeySet, Relationship},
     },
-    step::{secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
+    step::{command::PeerState, secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
     wire::{
         header::Hash,
         session::{Offer, RESTORE_GENERATION},
@@ -32,6 +34,10 @@ pub struct Incarnation {
     pub(crate) waits: bool,
     /// How often the other side was restored.
     pub(crate) renewals: u64,
+    /// The backup that we were restored from doubted that the peer was genuine.
+    pub(crate) was_doubted: bool,
+    /// The gifts that cover the records which a company gave while it waited. They are made once the peer is heard.
+    pub(crate) owed: Vec<(Selector, Purpose)>,
 }
 
 impl Coded for Incarnation {}
@@ -49,6 +55,8 @@ impl Incarnation {
             offer: None,
             waits: false,
             renewals: 0,
+            was_doubted: false,
+            owed: Vec::new(),
         }))
     }
 
@@ -92,6 +100,15 @@ pub struct FormerLog {
 /// Whether this side was restored and has not heard the other since.
 pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
+}
+
+/// Whether our restore keeps the peer's values from us: it has not been heard since, or it has paused them.
+pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    Ok(match relationship.state {
+        PeerState::Paired => relationship.is_paused_there(),
+        PeerState::Restored => relationship.is_paused_there() || waits(tx, relationship)?,
+        PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
+    })
 }
 
 /// Stores the first routes before the first key rotation deletes them.

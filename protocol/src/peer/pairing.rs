@@ -57,6 +57,7 @@ use crate::{
         naming,
         petname::free_petname,
         relationship::{NewRelationship, Relationship, Side},
+        unrecognised::CounterBoxes,
     },
     step::{
         command::{self, Command, PairingStage, PairingView, PeerState, Ticket},
@@ -231,6 +232,11 @@ impl Pairings {
         let by_code = pairing.code.map(|name| ByCode { name, words: words(), request: None });
         let by_offer = pairing.by_offer.then(words);
         Arrival { ask: pairing.ask.take().map(|ask| *ask), by_code, by_offer }.save(tx, relationship.id);
+        // After a direct pairing, the boxes of a code may be those of another shard.
+        let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
+        if is_company && !pairing.named_boxes.is_empty() && pairing.link.is_some_and(|link| link.is_through_market()) {
+            tx.put(&Key::counter_boxes(relationship.id), &CounterBoxes(std::mem::take(&mut pairing.named_boxes)));
+        }
         if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
             row.relationship = Some(relationship.id);
             tx.put(&Key::invitation(id), &row);

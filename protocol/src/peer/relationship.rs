@@ -269,6 +269,12 @@ impl Relationship {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
+    /// Whether the peer has said that it sends no values for now, because we were restored.
+    #[must_use]
+    pub(crate) fn is_paused_there(&self) -> bool {
+        matches!(self.doubts.theirs, Some((Doubt::Paused { .. }, _)))
+    }
+
     /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship allows that too.
     pub(crate) fn may_be_told(&self) -> bool {
         self.state != PeerState::Pending && self.frozen.is_none()

@@ -72,6 +72,7 @@ impl Relationship {
         about::forget(tx, self.id)?;
         Chosen::default().save(tx, self.id)?;
         crate::peer::domain::erase(tx, self.id);
+        crate::peer::restore_key::erase(tx, self.id);
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
         if self.boxes.is_needed {
@@ -82,6 +83,8 @@ impl Relationship {
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
+        tx.delete(&Key::denied(self.id));
+        tx.delete(&Key::counter_boxes(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));
         tx.delete(&Key::thread(self.id));

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::codec::Coded,
+    model::{codec::Coded, time::Timestamp},
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
@@ -16,6 +16,21 @@ pub(crate) struct Unreviewed {
     pub(crate) systems: bool,
     /// The gateway's keys, the logins and the counter codes that are off.
     pub(crate) ids: Vec<[u8; 16]>,
+    /// The mirror's database is left alone, since the home that made the backup may still be filling it.
+    pub(crate) mirror: bool,
+    pub(crate) giving: Giving,
+    /// When the backup was restored.
+    pub(crate) at: Option<Timestamp>,
+}
+
+/// Whether what the company gives and lends goes on without a command for each customer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Giving {
+    /// This is no company, or an older program has restored it.
+    #[default]
+    ByHand,
+    Unreviewed,
+    Approved,
 }
 
 impl Coded for Unreviewed {}

@@ -15,6 +15,7 @@ use crate::{
     peer::{
         about,
         chosen::{Chosen, normalised},
+        incarnation,
         relationship::Relationship,
     },
     step::{
@@ -169,6 +170,25 @@ impl Task for ReadFeed {
     }
 }
 
+/// Like [`ReadFeed`], but reads no row of the people, so that its page can be long.
+#[derive(Debug)]
+pub struct ListMoved {
+    pub after: Cursor,
+    pub limit: usize,
+}
+
+impl Task for ListMoved {
+    type Output = (Vec<RelationshipId>, Cursor);
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let head = Head::of(tx)?;
+        let from = if head.knows(self.after) { self.after.position } else { 0 };
+        let page = after(tx, from, self.limit)?;
+        let cursor = head.at(page.last().map_or(from, |(position, _)| *position));
+        Ok((page.into_iter().map(|(_, person)| person).collect(), cursor))
+    }
+}
+
 /// Finds the customer that has this whole id, also one who left.
 ///
 /// # Errors
@@ -187,7 +207,8 @@ impl Task for FindPerson {
     }
 }
 
-/// Lists the people of the feed in the order of their ids, each with their customer number and state.
+/// Lists the people of the feed in the order of their ids, each with their customer number, their state, and whether
+/// a restore has paused their values.
 #[derive(Debug)]
 pub struct ListPeople {
     /// Only those who have this number.
@@ -197,7 +218,7 @@ pub struct ListPeople {
 }
 
 impl Task for ListPeople {
-    type Output = Vec<(RelationshipId, Option<String>, PeerState)>;
+    type Output = Vec<(RelationshipId, Option<String>, PeerState, bool)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let wanted = self.customer.as_deref().map(normalised);
@@ -220,7 +241,10 @@ impl Task for ListPeople {
             }
             let number = Chosen::of(tx, id)?.number();
             if wanted.is_none() || wanted == number && tx.has(&Key::listed(id))? {
-                people.push((id, number, Relationship::find(tx, id)?.map_or(PeerState::Closed, |peer| peer.state)));
+                people.push(match Relationship::find(tx, id)? {
+                    Some(peer) => (id, number, peer.state, incarnation::is_paused(tx, &peer)?),
+                    None => (id, number, PeerState::Closed, false),
+                });
             }
         }
         Ok(people)

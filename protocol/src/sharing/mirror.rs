@@ -17,6 +17,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
+    peer::unreviewed::Unreviewed,
     sharing::{
         feed::{Cursor, Head},
         systems::{AddSystem, BeginAgain, Done, MIRROR, RemoveSystem, System},
@@ -112,7 +113,10 @@ impl Setting {
 
     /// Leaves the former database, which the node has emptied, and shreds its URL.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let had_one = tx.has(&Stored::key())?;
+        let (had_one, review) = (tx.has(&Stored::key())?, Unreviewed::of(tx)?);
+        if review.mirror {
+            Unreviewed { mirror: false, ..review }.save(tx);
+        }
         if had_one {
             tx.delete(&Stored::key());
             Job::reseal(tx, Stored::key().bucket())?;
@@ -175,6 +179,8 @@ pub struct MirrorView {
     pub except: Vec<RelationshipId>,
     /// What another shard has set since, which this one has to follow.
     pub next: Option<Setting>,
+    /// Whether the database must be left alone, because this home was restored and may be only a trial.
+    pub is_unreviewed: bool,
 }
 
 impl Task for ReadMirror {
@@ -184,11 +190,13 @@ impl Task for ReadMirror {
         let number = shared::shard(tx)?.filter(|shard| *shard > 0).map(|shard| format!("-{shard}"));
         let (head, node) = (Head::of(tx)?, id::long("", &tx.writer_tag()) + &number.unwrap_or_default());
         let Some(Stored { url, progress, is_outdated }) = tx.get(&Stored::key())? else {
-            return Ok(MirrorView { node, url: None, progress: None, except: Vec::new(), next: None });
+            let except = Vec::new();
+            return Ok(MirrorView { node, url: None, progress: None, except, next: None, is_unreviewed: false });
         };
         let progress = progress.filter(|progress| head.knows(progress.cursor));
         let next = if is_outdated { Setting::of(tx)? } else { None };
-        Ok(MirrorView { node, url: Some(url), progress, except: System::named(tx, MIRROR)?.except, next })
+        let (except, is_unreviewed) = (System::named(tx, MIRROR)?.except, Unreviewed::of(tx)?.mirror);
+        Ok(MirrorView { node, url: Some(url), progress, except, next, is_unreviewed })
     }
 }
 

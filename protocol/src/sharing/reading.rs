@@ -167,11 +167,22 @@ fn open_held(
     cell: &HeldCell<'_>,
     path: String,
 ) -> StoreResult<FieldView> {
+    let content = open_content(tx, relationship, grant, place, record, cell)?;
+    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
+}
+
+fn open_content(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+    place: u16,
+    record: Option<Pseudonym>,
+    cell: &HeldCell<'_>,
+) -> StoreResult<crate::wire::body::CellContent> {
     let damaged = || StoreFault::damaged("a cell that was held does not open");
     let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
     let bound_to = grant.cell_place(relationship, place, record, cell.age());
-    let content = open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)?;
-    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
+    open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)
 }
 
 fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {

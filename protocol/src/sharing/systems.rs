@@ -3,14 +3,14 @@
 //! The node drops its own copy as soon as a value is taken back. It tells the lender so only when every system has
 //! confirmed the [`super::feed`] up to that customer's present row. Until then the `Purged` entry waits in the store.
 
-use std::fmt;
+use std::{fmt, time::Duration};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::Coded,
-        id::RelationshipId,
+        id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
         refusal::Refusal,
         time::Timestamp,
@@ -40,6 +40,11 @@ pub const EXCEPTIONS_MAX: usize = 1_000;
 /// Most waiting confirmations that one step looks at. Each costs a signature.
 const RELEASED_AT_ONCE: usize = 64;
 
+/// How long a webhook's secret still signs after it was replaced.
+const SECRET_OVERLAP: Duration = Duration::from_secs(86_400);
+/// Most replaced secrets that sign at once. Each makes a header longer.
+const FORMER_SECRETS_MAX: usize = 8;
+
 /// One system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct System {
@@ -52,9 +57,41 @@ pub struct System {
     done: u64,
     /// People before that position whose copies it could not bring up to date.
     pub except: Vec<RelationshipId>,
+    /// Oldest first. While there are none, the row stays one that an older program reads.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    former_secrets: Vec<FormerSecret>,
 }
 
 impl Coded for System {}
+
+/// A secret that signs beside its successor, while the system changes over.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct FormerSecret {
+    secret: String,
+    until: Timestamp,
+}
+
+impl fmt::Debug for FormerSecret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("FormerSecret(..)")
+    }
+}
+
+/// All that it takes to notify a system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bell {
+    pub system: String,
+    pub webhook: Webhook,
+    former_secrets: Vec<FormerSecret>,
+}
+
+impl Bell {
+    /// The secrets that sign a notification at this time, the newest first.
+    pub fn secrets(&self, now: Timestamp) -> impl Iterator<Item = &str> {
+        let former = self.former_secrets.iter().rev().filter(move |former| now < former.until);
+        [self.webhook.secret.as_str()].into_iter().chain(former.map(|former| former.secret.as_str()))
+    }
+}
 
 /// Where a system is told that the feed moved.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,10 +102,10 @@ pub struct Webhook {
 }
 
 impl Webhook {
-    /// Tells it from all other webhooks, and reveals nothing of it.
+    /// Tells it from all other webhooks, also from itself at another address, and reveals nothing of it.
     #[must_use]
     pub fn id(&self) -> [u8; 32] {
-        allod_crypto::sha256(&[b"allod/webhook/1", self.secret.as_bytes()])
+        allod_crypto::sha256(&[b"allod/webhook/1", self.secret.as_bytes(), self.url.as_bytes()])
     }
 }
 
@@ -108,6 +145,10 @@ impl System {
             return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
         }
         Ok(())
+    }
+
+    fn bell(self) -> Option<Bell> {
+        Some(Bell { system: self.name, webhook: self.webhook?, former_secrets: self.former_secrets })
     }
 
     fn save(&self, tx: &mut Tx<'_>) {
@@ -173,6 +214,12 @@ pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) 
     let id = tx.random_bytes::<16>();
     tx.put(&Key::held_purges_of(peer.id).and(&id), &HeldPurge { body, since: tx.wall() });
     Ok(())
+}
+
+/// The grants from which a customer has removed values that some system may still have.
+pub(crate) fn with_removals(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Vec<GrantId>> {
+    let held = tx.rows::<HeldPurge>(&Key::held_purges_of(person))?.into_iter();
+    Ok(held.filter_map(|held| if let Purged::Cells { grant, .. } = held.body { Some(grant) } else { None }).collect())
 }
 
 fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> StoreResult<bool> {
@@ -257,7 +304,8 @@ impl Task for AddSystem {
 impl AddSystem {
     pub(super) fn add(self, tx: &mut Tx<'_>) {
         let Self { name, answers_rights, webhook } = self;
-        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except: Vec::new() }.save(tx);
+        let (except, former_secrets) = Default::default();
+        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except, former_secrets }.save(tx);
     }
 }
 
@@ -436,13 +484,13 @@ impl Task for AddKey {
 pub struct Bells;
 
 impl Task for Bells {
-    type Output = (Cursor, Vec<Webhook>);
+    type Output = (Cursor, Vec<Bell>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut behind = Vec::new();
         for system in System::all(tx)? {
             if system.webhook.is_some() && !feed::after(tx, system.done, 1)?.is_empty() {
-                behind.extend(system.webhook);
+                behind.extend(system.bell());
             }
         }
         Ok((Head::of(tx)?.last, behind))
@@ -454,12 +502,63 @@ impl Task for Bells {
 pub struct WishBells;
 
 impl Task for WishBells {
-    type Output = Vec<Webhook>;
+    type Output = Vec<Bell>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Webhook>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Bell>> {
         let selling = api_keys::systems_with(tx, &Scope::Offers)?;
         let systems = System::all(tx)?.into_iter().filter(|system| selling.contains(&system.name));
-        Ok(systems.filter_map(|system| system.webhook).collect())
+        Ok(systems.filter_map(System::bell).collect())
+    }
+}
+
+/// Gives a system's webhook another address, another secret, or both. What the system has confirmed stays.
+pub struct ChangeWebhook {
+    pub system: String,
+    pub url: Option<String>,
+    /// It is taken if `replaces_secret`, or if the system has no webhook.
+    pub secret: String,
+    pub replaces_secret: bool,
+}
+
+impl fmt::Debug for ChangeWebhook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("ChangeWebhook(..)")
+    }
+}
+
+/// What became of the secret in a [`ChangeWebhook`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SecretChange {
+    Kept,
+    First,
+    /// The former one signs too until then.
+    Replaced(Timestamp),
+}
+
+impl Task for ChangeWebhook {
+    type Output = SecretChange;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<SecretChange> {
+        not_the_mirror(&self.system)?;
+        let (mut system, now) = (System::named(tx, &self.system)?, tx.wall());
+        let former = &mut system.former_secrets;
+        former.retain(|former| now < former.until);
+        let url = self.url.or_else(|| system.webhook.as_ref().map(|webhook| webhook.url.clone()));
+        let url = url.ok_or(Refusal::NoWebhook { name: self.system })?;
+        let (secret, change) = match system.webhook.take() {
+            None => (self.secret, SecretChange::First),
+            Some(Webhook { secret, .. }) if self.replaces_secret => {
+                let until = now.after(SECRET_OVERLAP);
+                former.push(FormerSecret { secret, until });
+                former.drain(..former.len().saturating_sub(FORMER_SECRETS_MAX));
+                (self.secret, SecretChange::Replaced(until))
+            }
+            Some(Webhook { secret, .. }) => (secret, SecretChange::Kept),
+        };
+        system.webhook = Some(Webhook { url, secret });
+        system.save(tx);
+        SHARED.changed(tx, &system.name);
+        Ok(change)
     }
 }
 
@@ -473,10 +572,33 @@ impl Task for EndWebhook {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for mut system in System::all(tx)? {
             if system.webhook.take_if(|webhook| webhook.id() == self.0).is_some() {
+                system.former_secrets.clear();
                 system.save(tx);
                 SHARED.changed(tx, &system.name);
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
+
+    #[test]
+    fn each_replaced_secret_signs_for_a_day_from_its_own_replacement() {
+        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
+            let webhook = Some(Webhook { url: "https://crm.example".into(), secret: "a".into() });
+            AddSystem { name: "crm".into(), answers_rights: false, webhook }.add(tx);
+            for secret in ["b", "c"] {
+                tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
+                let (system, secret) = ("crm".into(), secret.into());
+                ChangeWebhook { system, url: None, secret, replaces_secret: true }.run(tx).unwrap();
+            }
+            let bell = System::named(tx, "crm").unwrap().bell().unwrap();
+            let signing = |halves: u32| String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)));
+            assert_eq!([0, 1, 2].map(signing), ["cba", "cb", "c"]);
+        });
     }
 }

@@ -37,6 +37,10 @@ pub struct StatusView {
     pub name: String,
     pub kind: NodeKind,
     pub peers_paired: u64,
+    /// Those of them with whom no restore of ours holds anything up, and those with whom one still does. A frozen
+    /// relationship is in neither count.
+    pub peers_back: u64,
+    pub peers_away: u64,
     pub peers_online: u64,
     pub records: u64,
     pub fields: u64,

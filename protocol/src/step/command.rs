@@ -23,7 +23,7 @@ use crate::{
     },
     step::{
         shared::ChangedNames,
-        task::{AnyTask, Task},
+        task::{AnyTask, Rider, Task},
     },
     wire::post::SignedOffer,
 };
@@ -241,11 +241,17 @@ impl AnyCommand {
         }
     }
 
-    /// The command without what [`Self::noting`] and [`Self::by`] put around it.
+    /// The same command, whose step also writes the rider if it changes anything.
+    #[must_use]
+    pub fn riding(self, rider: std::sync::Arc<dyn Rider>) -> Self {
+        Self::Riding(rider, Box::new(self))
+    }
+
+    /// The command without what [`Self::noting`], [`Self::by`] and [`Self::riding`] put around it.
     #[must_use]
     pub fn bare(&self) -> &Self {
         match self {
-            Self::Noting(_, command) | Self::By(_, command) => command.bare(),
+            Self::Noting(_, command) | Self::By(_, command) | Self::Riding(_, command) => command.bare(),
             command => command,
         }
     }
@@ -267,6 +273,8 @@ macro_rules! commands {
             Noting(ChangedNames, Box<AnyCommand>),
             #[non_exhaustive]
             By(Actor, Box<AnyCommand>),
+            #[non_exhaustive]
+            Riding(std::sync::Arc<dyn Rider>, Box<AnyCommand>),
             $( #[non_exhaustive] $name { $($field: $of),* }, )*
         }
         $(

@@ -48,6 +48,8 @@ pub enum Job {
     TellFollowers { after: Option<RelationshipId> },
     /// Move the records and identities of a home of format 1 into packs, from behind this key.
     Pack { after: Option<Vec<u8>> },
+    /// Resume the gifts and loans to the customers who were heard before the company's review of a restore.
+    GiveAgain { after: Option<RelationshipId> },
 }
 
 /// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.

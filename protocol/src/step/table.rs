@@ -151,7 +151,8 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// Warnings about a peer that do not end the relationship, and what it has used of its budgets (0).
+    /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0), and since when
+    /// it says that it does not know us (1).
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
@@ -167,7 +168,8 @@ tables! {
     CaseIds = b'5', Tight;
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
-    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
+    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1). The keys of our
+    /// restores (2), what may end a peer's pause (3), and our unsent signatures of new logs (4).
     Domains = b'8', Tight;
     /// The asks that a rule answered.
     Ruled = b'9', Tight;
@@ -194,6 +196,7 @@ tables! {
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter code that it came by.
+    /// Behind it stand the boxes that it came through (0).
     Arrivals = b'Q', Tight;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
@@ -251,6 +254,10 @@ tables! {
     Audit = 0x91, Tight;
     /// These lines by their time, for everybody and for each name. The keys say it all, so the rows are empty.
     AuditOrder = 0x92, Raw;
+    /// The calls of the gateway that a program may repeat, and how much room those of each key take (0).
+    Calls = 0xa0, Padded;
+    /// These calls in the order in which they are forgotten. The keys say it all, so the rows are empty.
+    CallEnds = 0xa1, Raw;
 }
 
 impl Table {
@@ -438,6 +445,7 @@ keys! {
     backlog_payload(id: RelationshipId, sequence: u64) = BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
+    denied(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];
@@ -485,6 +493,7 @@ keys! {
     postings(id: RelationshipId) = Postings[id.as_bytes()];
     pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
+    counter_boxes(id: RelationshipId) = Arrivals[id.as_bytes(), &[0]];
     code(id: CodeId) = Codes[id.as_bytes()];
     scanned(tag: [u8; 16]) = Scanned[&tag];
 
@@ -495,6 +504,9 @@ keys! {
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
     api_key(hash: [u8; 32]) = ApiKeys[&hash];
+    call(id: [u8; 16]) = Calls[&id];
+    calls_taken(key: [u8; 16]) = Calls[&key, &[0]];
+    call_end(at: Timestamp, id: [u8; 16]) = CallEnds[&[0], &at.as_millis().to_be_bytes(), &id];
     held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
     system_parts_of(person: RelationshipId, request: [u8; 16]) = SystemParts[person.as_bytes(), &request];
     /// Page 0 says which pages there are.

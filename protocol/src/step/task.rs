@@ -23,6 +23,11 @@ pub trait Task: Debug + Send + Sync + 'static {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output>;
 }
 
+/// What is written together with a command's change, and not at all if the command changes nothing.
+pub trait Rider: Debug + Send + Sync {
+    fn write(&self, tx: &mut Tx<'_>) -> StepResult<()>;
+}
+
 /// A type-erased [`Task`].
 pub trait AnyTask: Any + Debug + Send + Sync {
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;

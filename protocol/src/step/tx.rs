@@ -105,6 +105,8 @@ pub enum Note {
     Confirmed(RelationshipId),
     /// The key of its hints may have changed.
     Rekeyed(RelationshipId),
+    /// A pause has reached its end sooner than planned.
+    PauseDue,
     /// What we tell peers about ourselves has changed.
     ProfileChanged,
     /// A market of ours was added, changed or removed.

@@ -12,6 +12,7 @@ use serde_bytes::ByteBuf;
 use crate::{
     model::{
         codec::{self, DecodeError},
+        id::LogId,
         limits::{
             CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
             PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX,
@@ -81,6 +82,7 @@ extras! {
     23 => BoxList, on [1, 2];
     25 => NamedRecipients, on [5, 7];
     27 => PassedTo, on [14];
+    29 => RestoreProof, on [2];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -217,6 +219,39 @@ impl DomainProof {
 impl WithinLimits for DomainProof {
     fn is_within_limits(&self) -> bool {
         is_host(&self.domain) && self.signature.len() == 64
+    }
+}
+
+/// The key of one restore vouches for one new log. It counts only once the writer's proven domain names the key.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoreProof {
+    pub key: [u8; 32],
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl RestoreProof {
+    /// The domain-separation string of the signature.
+    pub const SIGNED_AS: &'static str = "allod/restore/1";
+
+    /// What the restore's key signs.
+    #[must_use]
+    pub fn statement(tag: &Hash, role: Role, log: LogId) -> Vec<u8> {
+        [tag.as_slice(), &[role.byte()], log.as_bytes()].concat()
+    }
+
+    /// Whether it was signed for this log of this side of this relationship.
+    #[must_use]
+    pub(crate) fn is_for(&self, tag: &Hash, role: Role, log: LogId) -> bool {
+        self.signature.as_slice().try_into().is_ok_and(|signature| {
+            VerifyKey::from_bytes(self.key).verify(Self::SIGNED_AS, &Self::statement(tag, role, log), signature).is_ok()
+        })
+    }
+}
+
+impl WithinLimits for RestoreProof {
+    fn is_within_limits(&self) -> bool {
+        self.signature.len() == 64
     }
 }
 

@@ -37,7 +37,7 @@ impl SessionId {
 /// A request on the session channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SessionRequest {
-    /// The first Noise message. Answered by [`SessionAnswer::Welcome`], or not at all.
+    /// The first Noise message. Answered by [`SessionAnswer::Welcome`], by a company's `Unknown`, or not at all.
     Hello {
         route: RouteId,
         generation: u32,
@@ -65,7 +65,7 @@ pub enum SessionAnswer {
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
-    /// The session is unknown, and the sender has to start a new one.
+    /// The session is unknown, and the sender has to start a new one. After a hello: its keys are unknown.
     Unknown,
 }
 

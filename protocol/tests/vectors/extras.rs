@@ -5,12 +5,13 @@ use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::rights::{AnswerKey, Covered, Outcome, SystemKeeps, SystemOutcome, Tally},
     model::{
+        id::LogId,
         market::{BoxAddress, BoxName, MarketUrl},
         path::{FieldName, Kind},
     },
     wire::extras::{
         AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, NamedRecipient,
-        NamedRecipients, PassedTo, ReadReason, Speaks, Spoken, UseNote, UseNotes,
+        NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks, Spoken, UseNote, UseNotes,
     },
 };
 use serde_json::{Value as Json, json};
@@ -53,6 +54,10 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let (domain, key) = ("shop.example".to_owned(), signer.public().to_bytes());
     let mut proof = DomainProof { domain, key, until: at(1_800_000_000_000), signature: Vec::new() };
     proof.signature = signer.sign(DomainProof::SIGNED_AS, &proof.statement(&tag(), Role::Inviter)).to_vec();
+    let (restorer, log) = (SigningIdentity::from_bytes(&bytes32("restore key")), bytes16("restored log"));
+    let statement = RestoreProof::statement(&tag(), Role::Inviter, LogId::from_bytes(log));
+    let signature = restorer.sign(RestoreProof::SIGNED_AS, &statement).to_vec();
+    let restored = RestoreProof { key: restorer.public().to_bytes(), signature };
     let terms = |languages: [&str; 2]| {
         let sentences = vec![(languages[0].into(), "Tell me.".into()), (languages[1].into(), "Prévenez-moi.".into())];
         AskTerms { salt: bytes16("salt"), clauses: vec![Clause { machine: "obligation dpv:Notice".into(), sentences }] }
@@ -124,6 +129,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Granted, follow", &named(&[]), "malformed"),
         on("Used", &PassedTo("DPD".into()), "read"),
         on("Used", &PassedTo("x".repeat(65)), "malformed"),
+        on("Profile", &restored, "read"),
+        on("Profile", &RestoreProof { signature: vec![7; 63], ..restored.clone() }, "malformed"),
     ];
     let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
     let cases: [(&str, u16, Vec<u8>, &str); 13] = [
@@ -148,7 +155,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     check(
         "extras.json",
         "Each extra behind the named body of bodies.json, then other bodies. Each case starts from no state: the bytes alone decide. \
-         The domain proof is signed for the inviter of the relationship with this tag.",
-        json!({ "tag": hex(&tag()), "extras": extras.as_slice(), "cases": cases }),
+         The domain proof is signed for the inviter of the relationship with this tag, and the restore's proof for its log `log`.",
+        json!({ "tag": hex(&tag()), "log": hex(&log), "extras": extras.as_slice(), "cases": cases }),
     );
 }

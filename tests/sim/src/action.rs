@@ -14,6 +14,7 @@ mod telling;
 mod terms;
 mod told;
 mod trading;
+mod vouching;
 mod writing;
 
 use std::{collections::BTreeSet, time::Duration};
@@ -133,6 +134,7 @@ pub const SIDE_ACTIONS: &[SideAction] = &[
     ("trading", 6, trading::act),
     ("devices", 8, devices::act),
     ("writing", 8, writing::act),
+    ("vouching", 3, vouching::act),
 ];
 
 /// The context in which actions run.

@@ -23,6 +23,7 @@ use allod_protocol::{
         table::{EntryPart, Key, Table},
         tx::{StepError, Tx},
     },
+    step::{task::Task, tx::StepResult},
     wire::header::Hash,
 };
 
@@ -82,6 +83,13 @@ impl World {
         // Reading draws nothing, but a transaction needs a random source.
         let mut rng = node.rng.clone();
         node.with_vault(|vault| look(&Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
+    }
+
+    /// What a task would answer now. Its writes are dropped.
+    pub fn would_answer<T: Task>(&self, id: NodeId, task: T) -> StepResult<T::Output> {
+        let node = &self.nodes[id.0];
+        let mut rng = node.rng.clone();
+        node.with_vault(|vault| task.run(&mut Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
     }
 
     /// All relationships of a node.

@@ -345,6 +345,8 @@ impl Life {
             return;
         }
         check_commits(&mut self.world, &mut self.model);
+        // From then on a company resumes most customers by itself.
+        self.world.command(node, allod_protocol::operations::review::Approve("gifts".to_owned()));
         for known in self.world.known_peers(node) {
             let doubts = self.world.side_of(node, &known.tag).map(|side| side.shown.doubts).unwrap_or_default();
             if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node) {

@@ -55,7 +55,9 @@ mod scenarios {
     mod stolen_backup;
     mod terms;
     mod threads;
+    mod unrecognised;
     mod versions;
     mod visits;
+    mod vouching;
     mod wishes;
 }

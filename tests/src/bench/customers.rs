@@ -156,7 +156,9 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
     let one = format!("/customers/{}", customer["id"].as_str().unwrap_or_default());
     let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
     let by_value = "/customers?purpose=delivery&q=77";
-    for path in ["/v1/status", "/", "/customers", "/customers?q=bernard-7", by_value, &one, "/requests", "/settings"] {
+    let of_all = ["/v1/status", "/", "/activity", "/customers", "/customers?skip=5000", "/customers?q=bernard-7"];
+    let others = ["/messages", "/audit", "/asks", "/requests", "/downloads", "/shop/offers", "/code", "/settings"];
+    for path in of_all.into_iter().chain(["/customers?purpose=delivery", by_value, &one]).chain(others) {
         let heading = format!("{name} {}", if path == one { "/customers/{id}" } else { path });
         let mut load = || {
             shop.crowd.run_for(Duration::from_millis(5));

@@ -49,6 +49,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         home,
         url: url(port),
         listen: format!("127.0.0.1:{port}").parse().map_err(|_| "not a port")?,
+        certificate: None,
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
         scale: 1,

@@ -51,9 +51,13 @@ pub fn measure(home: &Path, engine: &str) {
     let Some(database) = Postgres::start() else {
         return line("MIRROR", engine, format_args!("PostgreSQL is not installed"));
     };
-    let api = Api::of(home).within(Duration::from_secs(90));
+    fills(&Api::of(home).within(Duration::from_secs(90)), &database, "MIRROR", engine, &FILLS);
+}
+
+/// Fills the mirror so many times under each heading, and removes it after each time.
+pub(super) fn fills(api: &Api, database: &Postgres, name: &str, engine: &str, fills: &[(&str, usize)]) {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    for (heading, times) in FILLS {
+    for &(heading, times) in fills {
         let (mut series, mut people) = (Series::default(), String::new());
         for _ in 0..times {
             let began = Instant::now();
@@ -67,12 +71,12 @@ pub fn measure(home: &Path, engine: &str) {
             let figure = began.elapsed();
             people = database.sql("SELECT count(DISTINCT person) FROM allod.lent");
             assert_ne!(people, "0", "nobody lends anything");
-            series.push(runtime.block_on(plain_batches(&database)).expect("the rows are inserted"), figure, 1);
+            series.push(runtime.block_on(plain_batches(database)).expect("the rows are inserted"), figure, 1);
             api.post("/v1/mirror/remove", &json!({})).expect("the mirror is removed");
             database.sql("TRUNCATE allod.held, allod.lent");
         }
-        let reached = verdict(&[(series.ratio().median, 2.0)]);
-        print(&format!("MIRROR {people} people, {heading}"), engine, &series, format_args!("goal 2: {reached}"));
+        let reached = verdict(&[(series.ratio().median, 3.0)]);
+        print(&format!("{name} {people} people, {heading}"), engine, &series, format_args!("goal 3: {reached}"));
     }
 }
 

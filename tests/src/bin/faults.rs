@@ -2,7 +2,8 @@
 //!
 //! Usage: `faults [--soak] [--strict] [--seed N] [--rounds N] [--engine NAME]… [--attack NAME]
 //! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack. For `company`,
-//! `--rounds` is the number of faults, and `--customers N` and `--customers-exe FILE` choose the customers.
+//! `--rounds` is the number of faults, and `--customers N` and `--customers-exe FILE` choose the customers. `update`
+//! takes the same company from `--older-exe FILE` to this program.
 //!
 //! It prints what was done and each finding. If there is a finding, it keeps the homes and exits with 1. What this
 //! machine cannot run is reported separately, and fails only with `--strict`.
@@ -23,6 +24,7 @@ const FAMILIES: &[Family] = &[
     ("kill", kill::run),
     ("kill-postgres", kill::on_postgres),
     ("company", company::run),
+    ("update", company::update),
     ("disk", disk::run),
     ("power", power::run),
     ("damage", damage::run),
@@ -44,6 +46,7 @@ fn main() -> ExitCode {
         rounds: None,
         customers: None,
         customers_exe: None,
+        older_exe: None,
         attack: None,
         left_out: LeftOut::default(),
     };
@@ -59,6 +62,7 @@ fn main() -> ExitCode {
             "--rounds" => plan.rounds = usize::try_from(number(&value())).ok(),
             "--customers" => plan.customers = usize::try_from(number(&value())).ok(),
             "--customers-exe" => plan.customers_exe = Some(PathBuf::from(value())),
+            "--older-exe" => plan.older_exe = Some(PathBuf::from(value())),
             "--attack" => plan.attack = Some(value()),
             "--engine" => plan.engines.push(value()),
             "--exe" => plan.exe = PathBuf::from(value()),
@@ -74,6 +78,7 @@ fn main() -> ExitCode {
     }
     if chosen.is_empty() {
         chosen = FAMILIES.to_vec();
+        chosen.retain(|(name, _)| *name != "update" || plan.older_exe.is_some());
     }
     println!("seed {}, {:?} form, {}", plan.seed, plan.form, plan.exe.display());
     let (mut found, mut ran, mut not_run, mut parts) = (0, 0, 0, 0);

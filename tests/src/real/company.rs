@@ -11,6 +11,7 @@ mod customer;
 mod database;
 mod fleet;
 mod ledger;
+mod update;
 
 use std::{
     collections::BTreeSet,
@@ -46,10 +47,24 @@ const OUTAGE: Duration = Duration::from_secs(11);
 /// Runs the faults.
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
+    judged(plan, None)
+}
+
+/// Runs an update from the plan's older program, in place of the faults.
+#[must_use]
+pub fn update(plan: &Plan) -> Findings {
+    let Some(older) = &plan.older_exe else {
+        plan.left_out.note(Extent::Whole, "it needs --older-exe, which `cargo xtask long update` builds");
+        return Findings::new();
+    };
+    judged(plan, Some(older))
+}
+
+fn judged(plan: &Plan, older: Option<&Path>) -> Findings {
     let database = if plan.form == Form::Short { Database::one_server() } else { Database::cluster() };
     let Ok(database) = database.map_err(|why| plan.left_out.note(Extent::Whole, why)) else { return Findings::new() };
     let findings = Mutex::default();
-    let last = live(plan, &database, &findings).err();
+    let last = live(plan, older, &database, &findings).err();
     let findings: BTreeSet<String> = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
     findings.into_iter().take(40).chain(last).map(|finding| format!("company: {finding}")).collect()
 }
@@ -66,14 +81,26 @@ struct Scene<'a> {
 }
 
 /// The error is a finding after which the run can't go on.
-fn live(plan: &Plan, database: &Database, findings: &Mutex<BTreeSet<String>>) -> Result<(), String> {
-    let dir = plan.dir.join("company");
-    let mut fleet = Fleet::start(plan, &dir, &database.url)?;
+fn live(
+    plan: &Plan,
+    older: Option<&Path>,
+    database: &Database,
+    findings: &Mutex<BTreeSet<String>>,
+) -> Result<(), String> {
+    let dir = plan.dir.join(if older.is_some() { "update" } else { "company" });
+    let mut fleet = Fleet::start(older.unwrap_or(&plan.exe), &dir, &database.url)?;
     let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(SHARDS);
-    let customers = numbers.map(|number| customer(plan, &dir, &mut fleet, number)).collect::<Result<_, _>>()?;
+    // Each shard gets customers on both programs.
+    let exe_of = |number: usize| {
+        let older = older.filter(|_| (number / SHARDS).is_multiple_of(2));
+        older.or(plan.customers_exe.as_deref()).unwrap_or(&plan.exe)
+    };
+    let customers =
+        numbers.map(|number| customer(exe_of(number), &dir, &mut fleet, number)).collect::<Result<_, _>>()?;
     let (key, gateways) = (fleet.key.clone(), fleet.gateways.clone());
     let scene = &Scene { database, customers, key, findings, is_over: false.into(), reads: 0.into() };
-    let (rng, faults, invoices) = (TestRng::seeded(plan.seed), plan.rounds(3, 30), &AtomicU64::new(1));
+    let faults = if older.is_some() { 1 } else { plan.rounds(3, 30) };
+    let (rng, invoices) = (TestRng::seeded(plan.seed), &AtomicU64::new(1));
     let pause = Duration::from_millis(plan.form.pick(200, 50) as u64);
     thread::scope(|scope| {
         scope.spawn(|| scene.repeat(pause, rng.split(1), |one, rng| one.hear_purges().and_then(|_| one.act(rng))));
@@ -92,6 +119,9 @@ fn live(plan: &Plan, database: &Database, findings: &Mutex<BTreeSet<String>>) ->
         // Also a panic must stop the other threads, or the scope would never end.
         let _stops = Stops(&scene.is_over);
         let mut rng = rng.split(0);
+        if older.is_some() {
+            return scene.update(&mut fleet, &plan.exe, &mut rng);
+        }
         (0..faults).try_for_each(|number| {
             let began = Instant::now();
             let what =
@@ -113,9 +143,9 @@ impl Drop for Stops<'_> {
 }
 
 /// A new customer with one loan that is never revoked. Nobody can dial them, as behind a router.
-fn customer(plan: &Plan, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<Customer, String> {
+fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<Customer, String> {
     let (name, shard) = (format!("c{number}"), number % SHARDS);
-    let mut node = Node::new(plan.customers_exe.as_ref().unwrap_or(&plan.exe), &dir.join(&name), &name, Vec::new());
+    let mut node = Node::new(exe, &dir.join(&name), &name, Vec::new());
     node.init("sled", "person");
     let settings = fs::read_to_string(node.home.join("config.toml")).expect("a home has settings");
     let lines = settings.lines().map(|line| if line.starts_with("listen") { "listen = []" } else { line });
@@ -154,6 +184,11 @@ impl Scene<'_> {
             1 => self.with_locked_row(witness, || self.freeze_writer(fleet, witness, back_after)),
             _ => self.database.fail(OUTAGE).map(|()| "the database's leader was lost".to_owned()),
         }?;
+        self.serves_again(fleet, witness).map(|()| what)
+    }
+
+    /// Waits until a change of the witness, and one of a customer of each shard, is at a gateway and in the mirror.
+    fn serves_again(&self, fleet: &mut Fleet, witness: &Customer) -> Result<(), String> {
         for customer in self.customers[..SHARDS].iter().chain([witness]) {
             let version = self.change_arrives(fleet, customer, None)?;
             within(&format!("a change of {} in the mirror", customer.node.name), || {
@@ -161,7 +196,7 @@ impl Scene<'_> {
                 Ok((version..=ledger.loans[0].version).any(|one| mirrored.contains(&ledger.text(0, one))).then_some(()))
             })?;
         }
-        Ok(what)
+        Ok(())
     }
 
     fn with_locked_row<T>(&self, witness: &Customer, fault: impl FnOnce() -> Result<T, String>) -> Result<T, String> {

@@ -47,7 +47,7 @@ pub enum NotReady {
 /// One node.
 #[derive(Debug)]
 pub struct Node {
-    exe: PathBuf,
+    pub exe: PathBuf,
     pub name: String,
     pub home: PathBuf,
     pub listen: Vec<String>,

@@ -126,6 +126,8 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     dpkg("-i package/*.deb");
     for file in [
         "lib/systemd/user/allod.service",
+        "lib/sysusers.d/allod.conf",
+        "lib/tmpfiles.d/allod.conf",
         "share/applications/allod.desktop",
         "share/icons/hicolor/scalable/apps/allod.svg",
         "share/bash-completion/completions/allod",
@@ -134,6 +136,16 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         "share/man/man1/allod-open.1.gz",
     ] {
         assert!(fs::metadata(system.join("usr").join(file)).is_ok_and(|file| file.len() > 0), "{file}");
+    }
+    if has_tool("systemd-analyze") {
+        for unit in ["allod-company.service", "allod-market.service"] {
+            let elsewhere = "s|/usr/bin/allod|$PWD/system&|";
+            shell(&format!("sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"));
+            let said = shell(&format!("systemd-analyze verify --man=no ./{unit} 2>&1"));
+            assert!(!said.contains("allod"), "{said}");
+            // This is an exposure of 2.0 out of 10.
+            shell(&format!("systemd-analyze security --offline=yes --threshold=20 ./{unit}"));
+        }
     }
     let (desktop, installed) = (Desktop::new(&world, "system/home/ana"), system.join("usr/bin/allod"));
     let allod = |program: &Path, line: &str| output(desktop.command(program).args(line.split(' ')));
@@ -153,6 +165,27 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     assert!(!installed.exists());
     allod(binary(), "open --print");
     assert_eq!(desktop.node.get("contact/me/city"), "Lyon");
+}
+
+#[test]
+fn the_image_has_all_that_its_user_needs_to_make_a_home() {
+    if !has_tool("dpkg") || !has_tool("strip") {
+        return;
+    }
+    let world = World::new(Engine::Sled);
+    let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(world.place()));
+    allod_xtask::image::make(binary(), &world.place().join("image")).unwrap();
+    let config: serde_json::Value = serde_json::from_str(&shell("tar -xf image/*.tar; cat config.json")).unwrap();
+    assert_eq!(config["rootfs"]["diff_ids"][0], format!("sha256:{}", &shell("sha256sum layer.tar")[..64]));
+    assert_eq!(config["config"]["User"], "65532:65532");
+    if shell("id -u").trim() != "0" {
+        println!("skipped: only root can enter the image as its user");
+        return;
+    }
+    shell("mkdir root; tar -xf layer.tar -C root");
+    let inside = "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
+    shell(&format!("{inside} init --name Shop --kind vendor --no-passphrase"));
+    assert!(world.place().join("root/var/lib/allod/.local/share/allod/config.toml").exists());
 }
 
 const NOTIFICATIONS: &str = "org.freedesktop.Notifications";

@@ -88,6 +88,45 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
 }
 
 #[test]
+fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
+    let world = World::new(Engine::Sled);
+    let Some(web) = web(&world) else { return };
+    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let mut shop = home(&world, &web, "shop", "vendor");
+    shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
+    shop.start();
+    let publish =
+        |own: &Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    let before = shop.does("domain prove shop.example");
+    assert!(before["restore"].is_null(), "{before}");
+    publish(&before).unwrap();
+    pair(&shop, &ana);
+    until("it is proven", 60, || ana.does("peers show shop")["domain"]["state"] == "proven");
+    ana.does("set contact/me/city=Paris");
+    ana.does("grant shop contact/me/city --purpose delivery --yes");
+    shop.awaits("contact/me/city", "ana", "Paris");
+    let backup = world.place().join("shop.backup");
+    shop.does(&format!("backup {}", backup.display()));
+    ana.does("set contact/me/city=Lyon");
+
+    shop.stop();
+    fs::remove_dir_all(&shop.home).unwrap();
+    super::backup::restored(&shop, &backup, &shop.phrase, Engine::Sled).json().unwrap();
+    shop.start();
+    let after = shop.does("domain");
+    assert_eq!((&after["key"], &after["restore"]["is_published"]), (&before["key"], &false.into()), "{after}");
+    until("she pauses", 60, || ana.does("peers show shop")["restore_check"]["domain"] == "shop.example");
+    assert!(ana.types("peers show shop").good().said().contains("The pause ends sooner if its website, shop.example"));
+    assert!(shop.reads("contact/me/city", "ana").is_err());
+
+    publish(&after).unwrap();
+    assert_eq!(shop.does("domain")["restore"]["is_published"], true);
+    until("the pause has ended", 120, || !ana.does("peers show shop")["restore_check"]["confirmed"].is_null());
+    shop.awaits("contact/me/city", "ana", "Lyon");
+    assert!(ana.types("peers show shop").good().said().contains("Its website, shop.example, confirmed this on"));
+}
+
+#[test]
 fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     let world = World::new(Engine::Sled);
     let Some(mut web) = web(&world) else { return };

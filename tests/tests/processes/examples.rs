@@ -124,6 +124,12 @@ impl Tryton {
         self.curl(&[again, tables.map(|table| format!("{}/party.{table}", self.url))].concat())
     }
 
+    /// The name of one party, also if it is inactive.
+    fn party(&self, id: u32) -> String {
+        let url = format!("{}/party.party/{id}?f=name", self.url);
+        self.curl(&["--retry", "5", "--retry-all-errors", &url].map(str::to_owned))
+    }
+
     fn add(&self, table: &str, row: &str) {
         self.curl(&["--json".to_owned(), row.to_owned(), format!("{}/party.{table}", self.url)]);
     }
@@ -153,18 +159,18 @@ impl Drop for Tryton {
 fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let Some(tryton) = ["python3", "curl"].into_iter().all(has_tool).then(Tryton::start).flatten() else { return };
     let world = World::new(Engine::Sled);
-    let ((shop, gateway), ana) = (shop(&world), world.person("ana"));
+    let ((mut shop, gateway), ana) = (shop(&world), world.person("ana"));
     shop.does("systems add tryton");
     let key = shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
-    let connector = || {
-        let mut command = example("tryton_connector.py", &gateway, &key);
+    let connector = |gateway: &str| {
+        let mut command = example("tryton_connector.py", gateway, &key);
         command.arg(world.place().join("state")).env("TRYTON_URL", &tryton.url).env("TRYTON_KEY", &tryton.key);
         Running::start(&mut command)
     };
     // This party is of somebody whom Allod does not know, as after a restore.
     tryton
         .add("party", r#"{"name":"Lost","identifiers":[["create",[{"code":"allod:c-00000000000000000000000000"}]]]}"#);
-    let mut running = connector();
+    let mut running = connector(&gateway);
     pair(&shop, &ana);
     ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
     ana.does("set 'contact/me/street=1 rue Haute' contact/me/phone=0611223344");
@@ -190,9 +196,29 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     shop.awaits("contact/me/phone", "ana", "0622");
     assert!(purge() == "awaited" && tryton.all().contains("Grenoble"));
 
-    let _running = connector();
+    let mut running = connector(&gateway);
     until("the confirmation", 120, || purge() == "confirmed");
     let all = tryton.all();
     assert!(["Ana", "Haute", "Grenoble", "example.org", "Lost"].iter().all(|value| !all.contains(value)), "{all}");
     assert!(all.contains("Warehouse"), "the shop's own address is gone: {all}");
+
+    // After a restore her party is inactive and keeps its values, until she takes them back.
+    let grant = lend("name city", "DeliveryOfGoods");
+    tryton.awaits("Grenoble");
+    tryton.awaits("Ana");
+    until("the connector is idle", 60, || shop.items("systems")[0]["behind"] == 0);
+    let backup = world.place().join("backup").display().to_string();
+    shop.does(&format!("backup {backup}"));
+    running.kill();
+    shop.kill();
+    let mut back = world.nowhere("back");
+    back.types_with(&format!("restore {backup} --no-passphrase"), &shop.phrase).good();
+    back.run_with.clone_from(&shop.run_with);
+    let gateway = back.start()["gateway"].as_str().unwrap().to_owned();
+    back.does("review --approve all");
+    let _running = connector(&gateway);
+    until("her party is inactive", 120, || !tryton.all().contains("Ana"));
+    assert!(tryton.party(2).contains("Ana"));
+    ana.does(&format!("revoke {grant}"));
+    until("her party is emptied", 120, || !tryton.party(2).contains("Ana"));
 }

@@ -4,6 +4,8 @@ mod checks;
 mod invoices;
 mod port;
 mod recipients;
+mod repeating;
+mod restoring;
 mod selling;
 mod shards;
 mod threads;
@@ -70,11 +72,12 @@ impl Shop {
         self.ok(key, &format!("GET {path}"), Value::Null)
     }
 
-    /// The status and the id of a refusal, which must name no customer.
+    /// The status and the id of a refusal, which must name no customer and no command.
     #[track_caller]
     fn refused(&self, key: &str, call: &str, body: Value) -> (u16, String) {
         let response = self.call(key, call, body);
         assert!(!response.body.contains("Ana") && !response.body.contains("Ben"), "{}", response.body);
+        assert!(!response.body.contains("allod ") && !response.body.contains("\"--"), "{}", response.body);
         (response.status, response.json()["error"]["id"].as_str().unwrap_or(&response.body).to_owned())
     }
 

@@ -1,6 +1,6 @@
 //! On PostgreSQL each read can be a round trip, so work for all customers must not read a row at a time.
 
-use std::sync::atomic::Ordering;
+use std::{collections::BTreeSet, sync::atomic::Ordering};
 
 use allod_protocol::step::store::{Batch, Store, View};
 use allod_store::postgres::PostgresStore;
@@ -9,7 +9,8 @@ use allod_tests::{
         clones,
         company::{Company, gateway_of, read_feed},
     },
-    process::{binary, eventually},
+    process::{binary, eventually, http::Http},
+    real::api::items,
 };
 use serde_json::json;
 
@@ -30,6 +31,12 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     };
     let started = reads(&mut || {
         node.must_start();
+        let mut page = Http::entering(api.post("/v1/open", &json!({})).unwrap()["url"].as_str().unwrap());
+        for path in ["/", "/customers"] {
+            let screen = page.get(path).body.replace(',', "");
+            let (is_counted, is_reading) = (screen.contains("2600 customers"), screen.contains("still reading"));
+            assert_ne!(is_counted, is_reading, "{path} either has the true count or says why not: {screen}");
+        }
         let status = api.get("/v1/status", &[]).unwrap();
         assert_eq!([&status["peers"]["paired"], &status["grants"]["held"]], [CUSTOMERS; 2]);
         assert_eq!(api.get("/v1/customers/news", &[]).unwrap()["lending"], CUSTOMERS);
@@ -46,6 +53,27 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     });
     assert_eq!(people.len(), CUSTOMERS);
     assert!(followed < CUSTOMERS / 5, "the feed, the list and the mirror take {followed} reads");
+
+    let mirrored = "SELECT count(DISTINCT person) FROM allod.lent WHERE fields ? 'city'";
+    assert_eq!(company.postgres.sql(mirrored), CUSTOMERS.to_string());
+
+    // The pages end within a customer and between two. Each reads its own customers alone.
+    let page = |path, limit, after: &str| {
+        api.get(path, &[("limit", limit), ("after", after)][..1 + usize::from(!after.is_empty())]).unwrap()
+    };
+    let (mut grants, mut after) = (Vec::new(), Some(String::new()));
+    while let Some(cursor) = after {
+        let answer = page("/v1/grants", "700", &cursor);
+        grants.extend(items(&answer).iter().map(|grant| grant["peer"].to_string()));
+        after = answer["next"].as_str().map(str::to_owned);
+    }
+    assert_eq!((grants.len(), BTreeSet::from_iter(&grants).len()), (CUSTOMERS, CUSTOMERS));
+    let listed = reads(&mut || {
+        let (both, first) = (page("/v1/log", "600", ""), page("/v1/log", "301", ""));
+        let second = page("/v1/log", "299", first["next"].as_str().unwrap());
+        assert_eq!([items(&first), items(&second)].concat(), items(&both));
+    });
+    assert!(listed < 100, "1,200 entries take {listed} reads");
 
     let doctor = api.get("/v1/doctor", &[]).unwrap().to_string();
     assert!(doctor.contains("doctor-shard-sampled") && doctor.contains("doctor-logs-ok"), "{doctor}");
@@ -82,4 +110,23 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     assert_eq!(store.get(b"0").unwrap(), None);
     store.prefetch(&[b"a".to_vec()]).unwrap();
     assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 6);
+
+    // What was fetched for many people is never read after it has changed.
+    let mut batch = Batch::new();
+    (0..45).for_each(|person| batch.put(vec![person, 1], vec![person]));
+    (0..40).for_each(|row| batch.put(vec![9, row], vec![9]));
+    PostgresStore::new(shard.clone()).commit(&batch).unwrap();
+
+    let (mut store, mut batch) = (PostgresStore::new(shard.clone()), Batch::new());
+    store.prefetch(&Vec::from_iter((0..45).map(|person| vec![person]).chain([vec![3, 0]]))).unwrap();
+    assert_eq!((store.get(&[7, 1]).unwrap(), store.get(&[7, 2]).unwrap()), (Some(vec![7]), None));
+    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 7);
+    batch.put(vec![1, 1], vec![0]);
+    batch.delete(vec![2, 1]);
+    batch.put(vec![3, 0], vec![0]);
+    store.commit(&batch).unwrap();
+    let fresh = PostgresStore::new(shard);
+    for person in 0..10 {
+        assert_eq!(store.scan(&[person], None, 100).unwrap(), fresh.scan(&[person], None, 100).unwrap());
+    }
 }

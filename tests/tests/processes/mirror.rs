@@ -86,9 +86,12 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Albi'");
     ana.does(&format!("revoke {anas}"));
     awaits(&shop, "locked", 1);
+    // An older program's schema lacks this view, and gets it at the next start.
+    database.sql("DROP VIEW allod.paused");
     shop.crash();
     ben.does(&format!("revoke {bens}"));
     awaits_purge(&ben, &bens);
+    assert_eq!(database.sql("SELECT count(*) FROM allod.paused"), "0");
     ana.does("sync");
     assert!(!is_purged(&ana, &anas) && !is_purged(&shop, &anas));
     assert_eq!((cities(&database).as_str(), &shop.does("mirror")["state"]), ("Albi", &json!("behind")));
@@ -170,8 +173,15 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     let back = world.nowhere("back");
     back.types_with(&format!("restore {} --no-passphrase", backup.display()), &shop.phrase).good();
     let back = back.started();
+    // It may be a trial, so it leaves the database alone until its owner says otherwise.
+    awaits(&back, "state", "unreviewed");
+    assert_eq!(back.refused("mirror remove").code, "conflict");
+    until("Ben is heard", 60, || back.does("peers show ben")["state"] == "paired");
+    assert_eq!(cities(&database), "Blois Caen");
+    back.does("review --approve mirror");
     awaits(&back, "state", "current");
-    assert!(!cities(&database).contains("Caen"));
+    assert_eq!(database.sql("SELECT person FROM allod.paused"), back.does("peers show ben")["id"]);
+    assert_eq!(database.sql("SELECT count(*) FROM allod.lent"), "0");
     assert_eq!(back.does("mirror remove")["left_copies"], false);
     assert_eq!(database.sql("SELECT node FROM allod.held UNION ALL SELECT node FROM allod.writer"), "other");
 }

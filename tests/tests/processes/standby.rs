@@ -172,8 +172,12 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
     let mut spare = company.standby(&shop, "spare");
     assert_eq!(shop.gateway.call(&key, "GET /metrics", Value::Null).status, 200);
 
+    let probed = |member: &Member| crate::server::probes(&member.gateway.address);
+    until("both are ready", 60, || [probed(&shop), probed(&spare)] == [[200, 200]; 2]);
+
     database.stop();
     until("both wait", 60, || awaits_database(&shop) && awaits_database(&spare));
+    assert_eq!([probed(&shop), probed(&spare)], [[200, 503]; 2]);
     ana.does("set contact/me/city=Albi");
     assert!(shop.types("status").good().said().contains("waiting for the database since"));
     let metrics = shop.gateway.call(&key, "GET /metrics", Value::Null).body;
@@ -185,6 +189,7 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
     until("it listens again", 60, || listens(&shop));
     goes_on(&ana, &shop, "Agen");
     assert_eq!([shop.role(), spare.role()], ["writer", "standby"]);
+    until("both are ready again", 60, || [probed(&shop), probed(&spare)] == [[200, 200]; 2]);
 
     // A statement that hangs is worse than a connection that is refused.
     let _lock = database.lock("allod_store.shard");

@@ -1,5 +1,6 @@
 //! The developers' tasks, which `cargo xtask` runs. It has no dependencies, so that it builds in seconds.
 
+pub mod image;
 mod lint;
 mod long;
 mod models;
@@ -15,7 +16,7 @@ mod timed;
 mod trial;
 mod web;
 
-use std::env;
+use std::{env, path::Path};
 
 use crate::shell::Done;
 
@@ -33,8 +34,9 @@ Usage: cargo xtask TASK
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
-  package           Makes a .deb, a .tar.gz and their checksums in target/package.
+  package [PROGRAM] Makes a .deb, a .tar.gz and their checksums in target/package. Without PROGRAM, it builds one.
   release           Makes those, the same for arm64, and the installer for Windows. It installs their tools.
+  image [PROGRAM]   Makes a container image in target/image. Without PROGRAM, it builds one.
 
 The parts of `long`:";
 
@@ -43,6 +45,7 @@ The parts of `long`:";
 /// # Errors
 /// What failed, in words for the terminal.
 pub fn run(words: &[&str]) -> Done {
+    let begun_in = env::current_dir()?;
     env::set_current_dir(shell::root())?;
     match words {
         [] | ["help"] | [.., "--help" | "-h"] => {
@@ -61,7 +64,15 @@ pub fn run(words: &[&str]) -> Done {
         ["long", parts @ ..] => long::run(parts),
         ["pictures"] => pictures::renew(),
         ["package"] => package::make(&shell::build_shipped()?, &package::folder(), package::SMALLEST),
+        ["package", program] => package::make(&begun_in.join(program), &package::folder(), package::SMALLEST),
+        ["image"] => make_image(&shell::build_shipped()?),
+        ["image", program] => make_image(&begun_in.join(program)),
         ["release"] => systems::release(),
         _ => Err(format!("There is no task \"{}\".\ntry: cargo xtask --help", words.join(" ")).into()),
     }
+}
+
+fn make_image(program: &Path) -> Done {
+    println!("{}", image::make(program, &shell::target().join("image"))?.display());
+    Ok(())
 }

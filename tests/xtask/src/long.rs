@@ -2,6 +2,7 @@
 
 use std::{
     fs,
+    path::PathBuf,
     time::{Instant, SystemTime},
 };
 
@@ -18,9 +19,10 @@ pub struct Part {
     run: fn() -> Done,
 }
 
-pub static PARTS: [Part; 13] = [
+pub static PARTS: [Part; 14] = [
     Part { name: "links", about: "Checks the links in the code's documentation.", run: links },
     Part { name: "older", about: "Runs the story with the kept binary on either side.", run: older },
+    Part { name: "update", about: "Updates a company with standbys and a mirror, node by node.", run: update },
     Part { name: "properties", about: "Tries 20,000 new cases of each property.", run: properties },
     Part { name: "browser", about: "Runs the long forms of the browser tests.", run: browser },
     Part {
@@ -57,19 +59,32 @@ fn links() -> Done {
     shell::run(cargo("doc --workspace --no-deps --document-private-items").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-/// The kept binary is built from the commit that `tests/older` names.
-fn older() -> Done {
-    let commit = fs::read_to_string("tests/older")?.trim().to_owned();
+/// The program of an earlier commit. It is built from git's history, unless `target/older/allod-COMMIT` exists.
+fn kept(commit: &str) -> Done<PathBuf> {
     let folder = shell::target().join("older");
     let (kept, source) = (folder.join(format!("allod-{commit}")), folder.join("source"));
     if !kept.exists() {
         shell::empty_folder(&source)?;
-        shell::run(command("git", "archive -o").arg(source.join("source.tar")).arg(&commit))?;
+        shell::run(command("git", "archive -o").arg(source.join("source.tar")).arg(commit))?;
         shell::run(command("tar", "-xmf source.tar").current_dir(&source))?;
         shell::run(cargo("build --release --locked --bin allod --target-dir").arg(&folder).current_dir(&source))?;
         fs::copy(folder.join("release/allod"), &kept)?;
     }
     println!("The kept binary is {}", kept.display());
+    Ok(kept)
+}
+
+fn update() -> Done {
+    /// The commit whose company is updated.
+    const FROM: &str = "6747fb5d89fca1a01ccce6b9ff495a46fc317f2c";
+    let older = kept(FROM)?;
+    shell::run(&mut cargo("build --release --workspace --bin allod --bin faults"))?;
+    shell::run(command(built("faults"), "update --soak --strict --customers 24 --older-exe").arg(older))
+}
+
+/// The kept binary is built from the commit that `tests/older` names.
+fn older() -> Done {
+    let kept = kept(fs::read_to_string("tests/older")?.trim())?;
     build_shipped()?;
     let story = root().join("../shared/checks/story");
     ["ALLOD_SHOP", "ALLOD_ALICE"].iter().try_for_each(|side| shell::run(command(&story, "").env(side, &kept)))

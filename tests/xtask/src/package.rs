@@ -9,11 +9,19 @@ use std::{
 use crate::shell::{self, Done, cargo, command, output, root};
 
 /// The project's files that are shipped, each with its path below `/usr`.
-const SHIPPED: [(&str, &str); 7] = [
+const SHIPPED: [(&str, &str); 8] = [
     ("node/package/allod.service", "lib/systemd/user/allod.service"),
+    ("node/package/allod-company.service", "lib/systemd/system/allod-company.service"),
+    ("node/package/allod-market.service", "lib/systemd/system/allod-market.service"),
+    ("node/package/sysusers.conf", "lib/sysusers.d/allod.conf"),
+    ("node/package/tmpfiles.conf", "lib/tmpfiles.d/allod.conf"),
     ("node/package/allod.desktop", "share/applications/allod.desktop"),
     ("node/page/src/framework/icon.svg", "share/icons/hicolor/scalable/apps/allod.svg"),
     ("README.md", "share/doc/allod/README.md"),
+];
+
+/// The licences among the project's files, likewise.
+const LICENCES: [(&str, &str); 3] = [
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),
     ("node/formats/src/payee/brands/LICENSE-open.md", "share/doc/allod/LICENSE-name-suggestion-index"),
@@ -89,9 +97,7 @@ impl Out {
     /// Empties the folder.
     pub fn new(own: &Path, folder: &Path) -> Done<Self> {
         shell::empty_folder(folder)?;
-        let version = output(&mut command(own, "--version"))?;
-        let version = version.split_whitespace().nth(1).ok_or("allod does not tell its version.")?.to_owned();
-        Ok(Self { folder: folder.to_owned(), own: own.to_owned(), version, gzip_level: SMALLEST })
+        Ok(Self { folder: folder.to_owned(), own: own.to_owned(), version: version_of(own)?, gzip_level: SMALLEST })
     }
 
     /// Makes a `.tar.gz`, and a `.deb` if the tool for it is there. Returns that one's path.
@@ -145,6 +151,11 @@ impl Out {
     }
 }
 
+pub(crate) fn version_of(program: &Path) -> Done<String> {
+    let told = output(&mut command(program, "--version"))?;
+    Ok(told.split_whitespace().nth(1).ok_or("allod does not tell its version.")?.to_owned())
+}
+
 /// Installs the manual pages and completions that the program writes.
 fn install_manual(program: &Path, usr: &Path) -> Done {
     let allod = |line: &str| command(program, &format!("--lang en {line}"));
@@ -165,7 +176,13 @@ fn install_files(usr: &Path) -> Done {
     for page in [shell::files(&root().join("docs/guide"))?, shell::files(&root().join("docs/reference"))?].concat() {
         install(&page, documents.join(page.strip_prefix(root())?))?;
     }
-    let Licences { libdbus, font } = licences()?;
+    install_licences(usr)
+}
+
+/// Installs the licences of all that is in the program.
+pub(crate) fn install_licences(usr: &Path) -> Done {
+    LICENCES.iter().try_for_each(|(from, to)| install(from, usr.join(to)))?;
+    let (Licences { libdbus, font }, documents) = (licences()?, usr.join("share/doc/allod"));
     install(libdbus, documents.join("LICENSE-libdbus"))?;
     install(font, documents.join("LICENSE-DejaVu"))
 }
@@ -208,9 +225,11 @@ Description: Records about yourself, lent field by field, until you say stop
  in the middle.
 "
     );
-    install("node/package/postrm", out.join("tree/DEBIAN/postrm"))?;
+    for script in ["postinst", "prerm", "postrm"] {
+        install(format!("node/package/{script}"), out.join("tree/DEBIAN").join(script))?;
+    }
     fs::write(out.join("tree/DEBIAN/control"), control)?;
-    shell::run(command("chmod", "755 tree/DEBIAN tree/DEBIAN/postrm").current_dir(out))?;
+    shell::run(command("chmod", "-R 755 tree/DEBIAN").current_dir(out))?;
     shell::run(command("chmod", "644 tree/DEBIAN/control").current_dir(out))?;
     let name = format!("allod_{version}_{machine}.deb");
     let line = format!("-Zgzip -z{gzip_level} --root-owner-group --build tree {name}");
@@ -230,7 +249,7 @@ fn source_of<'a>(package: &str, metadata: &'a str) -> Done<&'a Path> {
 }
 
 /// Copies a file. A relative path begins at the project's root.
-fn install(from: impl AsRef<Path>, to: PathBuf) -> Done {
+pub(crate) fn install(from: impl AsRef<Path>, to: PathBuf) -> Done {
     fs::copy(root().join(&from), with_folder(to)?).map_err(|error| format!("{}: {error}", from.as_ref().display()))?;
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_api::{
-    AnswerAsk, AskDetailJson, AskFlagJson, AskedJson, DeclineAsk, GrantedJson, ListAsks, PlannedAskJson, SendAsk,
-    ShowAsk, WithdrawAsk, convert_all,
+    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, GrantedJson, Items, ListAsks,
+    PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
     exchanges::rules::FlagsOf,
@@ -27,11 +27,7 @@ pub fn routes() -> Routes {
         "asks",
         [
             ask,
-            asks = |ListAsks { direction, open, limit, after }| Ok(view::Asks {
-                direction,
-                only_open: open,
-                page: page(limit, after)?
-            }),
+            asks,
             ask_detail,
             answer,
             decline = |DeclineAsk { id, reason }| Ok(command::DeclineAsk { ask: id, reason }),
@@ -44,6 +40,15 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
     let SendAsk { peer, selectors, optional, purpose, reason, benefit, until, mode, terms } = request;
     let planned = PlannedAskJson { selectors, optional, purpose, reason, benefit, until, mode, terms, lasts_s: None };
     send(&api, peer, *read_planned_ask(planned)?).await
+}
+
+async fn asks(api: Api, ListAsks { direction, open: only_open, limit, after }: ListAsks) -> Reply<Items<AskJson>> {
+    let page = page(limit, after)?;
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() {
+        return Ok(Items::of(crate::listings::page(&api, view::stepwise::Asks { direction, only_open }, page).await?));
+    }
+    api.answer(view::Asks { direction, only_open, page }).await
 }
 
 /// Sends an ask now. If it names both an end and a duration, the earlier end holds.

@@ -1,14 +1,21 @@
 //! Checks the domains that peers claim, on demand and whenever the engine says that a check is due.
+//!
+//! The same file can end the pause after a company's restore, so it is also read for that.
 
 use std::time::Duration;
 
-use allod_core::domain_file::fetch;
-use allod_protocol::peer::domain::{Check, Checked, Due};
+use allod_core::domain_file::{fetch, names_restore};
+use allod_protocol::peer::{
+    domain::{Check, Checked, Due},
+    restore_key::{self, Look, Looked},
+};
 
 use crate::server::{Api, Reply};
 
 /// The wait after the start, when the network may not be up, and while the node is locked.
 const LATER: Duration = Duration::from_secs(60);
+/// The wait after the start before a look for a restore's key. A phone's app may be open for less than a minute.
+const SOON: Duration = Duration::from_secs(5);
 /// Timers pause while the computer sleeps, so no wait is longer than this.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
@@ -37,5 +44,31 @@ pub async fn keep_checking(api: Api) {
             };
         }
     };
-    api.until_stopped(checking).await;
+    let both = async {
+        tokio::join!(checking, keep_looking(&api));
+    };
+    api.until_stopped(both).await;
+}
+
+async fn look_for(api: &Api, look: Look) -> Reply<()> {
+    let is_named = names_restore(api.system().environment(), &look.domain, &look.key).await;
+    api.run(Looked { look, is_named }).await.map(drop)
+}
+
+/// Looks for the keys of restores when they are due, one at a time.
+async fn keep_looking(api: &Api) {
+    let event_buffer = api.event_buffer();
+    let (mut seen, mut wait) = (0, SOON);
+    loop {
+        tokio::select! {
+            _ = event_buffer.next_of("restore_signed", seen) => {}
+            () = api.system().sleep(wait) => {}
+        }
+        seen = event_buffer.newest();
+        wait = match api.output(restore_key::Due).await {
+            Ok(Some(look)) if look.wait.is_zero() => look_for(api, look).await.map_or(LATER, |()| Duration::ZERO),
+            Ok(look) => look.map_or(WAIT_MAX, |look| look.wait),
+            Err(_) => LATER,
+        };
+    }
 }

@@ -23,8 +23,10 @@ use super::keyword::{
     extend, schema_of,
 };
 
-const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
-const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
+/// The pattern of the name of a kind or a field.
+pub const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
+/// The pattern of a record's id.
+pub const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
 const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
 const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
 /// Matches an invalid petname, which has a space at either end, looks like an id or an option, or has an invisible
@@ -97,7 +99,8 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         ("ReadHistory" | "RunQuery" | "ShowThread" | "GatewayListMessages", "after") => text("[0-9]{1,19}"),
         ("WriteLetter", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "ReadLent", "reason") | (_, "account" | "customer") => {
+        ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "GatewayPassed" | "ReadLent", "reason")
+        | (_, "account" | "customer") => {
             vec![MaxLength(SHORT_TEXT_MAX_BYTES)]
         }
         (_, "reason" | "benefit") => vec![MaxLength(TEXT_MAX_BYTES)],

@@ -13,22 +13,24 @@ use allod_api::ReviewJson;
 use allod_client::imports::files::CountingFile;
 use allod_core::{backup::ClosedBackup, computer::COMPUTER, kind::KindWord, restore::fetch_backup};
 use allod_formats::time_text::known_time;
-use allod_home::{RestoreOptions, restore::read_backup};
+use allod_home::{
+    RestoreOptions,
+    config::{self, Settings},
+    restore::read_backup,
+};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use tokio::task::spawn_blocking;
 
-use crate::{
-    review,
-    terminal::{
-        CliError, Done, Session,
-        arguments::NewPassphraseArgs,
-        asking,
-        error::AtPath,
-        progress::with_progress,
-        screen::{end_if_json, say, say_apart},
-    },
+use crate::terminal::{
+    CliError, Done, Session,
+    arguments::NewPassphraseArgs,
+    asking,
+    error::AtPath,
+    forms::say_with_try,
+    progress::with_progress,
+    screen::{end_if_json, say, say_apart},
 };
 
 #[derive(Args)]
@@ -97,6 +99,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     };
     let work = blocking(move || Ok(allod_home::restore(opened, options)?));
     let (restored, waiting) = with_progress(work, &read, size_bytes).await?;
+    let site = waiting.site.clone();
     let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
     let (home, at) = (session.home.display().to_string(), known_time(restored.at));
     end_if_json(&RestoredJson {
@@ -112,12 +115,32 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         facts!(name = &restored.name, home, records = restored.records, peers = restored.peers, at = restored.at);
     say(msg!("restore-done", ..facts))?;
     say(msg!("restore-removed", ..facts))?;
+    if is_company {
+        return advise_company(session, &waiting, site);
+    }
     if restored.peers > 0 {
         say(msg!("restore-suspended", ..facts))?;
     }
     say(msg!("restore-old-node", ..facts))?;
-    review::show(&waiting)?;
-    say_apart(if is_company { "init-next-vendor" } else { "init-next" })
+    say_apart("init-next")
+}
+
+/// Tells a company what is off, and how it gets back to work.
+fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>) -> Done {
+    say("review-restore-lost")?;
+    let (keys, codes, logins) = (waiting.keys.len(), waiting.codes.len(), waiting.logins.len());
+    say(msg!("review-restore-off", keys, codes, logins))?;
+    let gateway = Settings::load(&session.home)?.gateway;
+    match (gateway.address, gateway.tls_cert) {
+        (Some(address), _) => say(msg!("review-restore-gateway", address))?,
+        (None, Some(_)) => {
+            say_with_try(msg!("review-restore-no-certificate", file = session.home.join(config::FILE).display()))?;
+        }
+        (None, None) => {}
+    }
+    say_apart("review-restore-trial")?;
+    say_apart("review-restore-next")?;
+    say_apart(site.map_or_else(|| "review-restore-no-site".into(), |site| msg!("review-restore-site", site)))
 }
 
 type Input = Box<dyn Read + Send>;

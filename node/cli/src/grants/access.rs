@@ -94,6 +94,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
         print(&shown::about(&peer))?;
+        shown::say_unrecognised(&peer)?;
         shown::say_untold(&peer.peer, peer.untold.as_ref())?;
     }
     session.list(ShowAccess::new().peer(args.target), &args.page).show("no-grants", row).await

@@ -1,9 +1,9 @@
 //! Terminal output for doubts about the identity of one side, after somebody restored a backup.
 
-use allod_api::{DoubtJson, MaybeTime};
+use allod_api::{DoubtJson, MaybeTime, RestoreCheckJson};
 use allod_messages::Message;
 
-use crate::terminal::{error::Done, forms::say_with_try};
+use crate::terminal::{error::Done, forms::say_with_try, screen::say};
 
 /// The sentence of a doubt.
 #[must_use]
@@ -27,4 +27,13 @@ pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
 /// Prints each doubt, and what to do about it.
 pub fn show(peer: &str, doubts: &[DoubtJson]) -> Done {
     doubts.iter().try_for_each(|doubt| say_with_try(message(peer, doubt)))
+}
+
+/// Prints that a company's website can end the pause after its restore, or that it has.
+pub fn show_check(peer: &str, check: Option<&RestoreCheckJson>) -> Done {
+    let Some(check) = check else { return Ok(()) };
+    match check.confirmed.timestamp() {
+        Some(at) => say(msg!("domain-restore-confirmed", peer, site = check.site(), at)),
+        None => say(msg!("domain-restore-awaited", site = check.site())),
+    }
 }

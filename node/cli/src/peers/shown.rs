@@ -11,7 +11,7 @@ use super::doubts;
 use crate::terminal::{
     Done, Session,
     forms::{day_in, name_things, safe_text, say_with_try},
-    screen::{has_message, labelled, local_time, translate, zone},
+    screen::{has_message, labelled, local_time, print, say, translate, zone},
 };
 
 /// Returns what a peer calls itself and what was checked, for a column or line that has its own label.
@@ -118,4 +118,23 @@ pub fn say_untold(peer: &str, untold: Option<&UntoldJson>) -> Done {
         reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
         until = local_time(&untold.readable_until)
     ))
+}
+
+/// Prints that a company may have lost the relationship, what that means, and what to do about it.
+pub fn say_unrecognised(view: &PeerJson) -> Done {
+    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else { return Ok(()) };
+    let is_open = view.state != PeerState::Closed;
+    let title = translate(msg!("unrecognised-title", peer));
+    print(&format!("{title}. {}", translate(msg!("unrecognised-why", peer, since = notice.since))))?;
+    if notice.has_loans {
+        say(msg!("unrecognised-loans", peer))?;
+    }
+    if notice.has_request {
+        say(msg!("unrecognised-request", peer))?;
+    }
+    match &notice.successor {
+        _ if !is_open => Ok(()),
+        Some(successor) => say_with_try(msg!("unrecognised-successor", peer, successor)),
+        None => say_with_try(msg!("unrecognised-connect", peer)),
+    }
 }

@@ -44,7 +44,8 @@ pub fn safe_list(list: &[String]) -> String {
 }
 
 /// The messages for changes that are withheld from a peer until the person acts.
-const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
+const WITHHELD: [&str; 6] =
+    ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked", "told-unrecognised"];
 
 /// The short form of an id, as people see it.
 pub fn short_form(id: &(impl Text + ?Sized)) -> String {

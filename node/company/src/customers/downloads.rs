@@ -121,7 +121,8 @@ async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
     let theirs = others.get(|_| Some(ListDownloads::new())).await;
     let theirs = theirs.into_iter().flat_map(|(shard, page)| page.items.into_iter().map(move |part| (shard, part)));
     let views = api.output(downloads::ListDownloads).await?;
-    let roster = roster::current(api).await?;
+    let named = Vec::from_iter(views.iter().flat_map(|view| view.due_for.iter().copied()));
+    let roster = roster::knowing(api, named).await?;
     let shown = |DownloadView { download, due_for, is_cut }| DownloadJson {
         download: download.id.long(),
         file: download.file,

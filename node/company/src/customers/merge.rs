@@ -25,6 +25,7 @@ pub fn shares(orders: &[(u8, CustomerOrderJson)], skipped: usize, limit: usize) 
 
 /// Adds the news of another shard.
 pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)) -> CustomerNewsJson {
+    all.partial |= more.partial;
     all.connected += more.connected;
     all.lending += more.lending;
     all.requests += more.requests;
@@ -75,6 +76,7 @@ mod tests {
         let order = |changed: &[u64]| CustomerOrderJson {
             found: 9,
             unconnected: 0,
+            partial: false,
             purposes: Vec::new(),
             changed: changed.to_vec(),
         };

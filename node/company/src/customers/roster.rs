@@ -2,6 +2,9 @@
 //!
 //! It follows the feed, so that no screen reads all relationships. It holds no lent value: only hashes of their words,
 //! under a key that is drawn anew for each roster. The engine has the last word on whatever is shown.
+//!
+//! A large company takes a while to read after a start. [`current`] waits for that. Screens use [`so_far`] or
+//! [`knowing`], and give no count while the roster [is partial](Roster::is_partial).
 
 use std::{
     cmp::Reverse,
@@ -21,6 +24,7 @@ use allod_protocol::{
         id::{AskId, RelationshipId},
         path::Selector,
         purpose::Purpose,
+        refusal::Code,
         time::Timestamp,
     },
     peer::{
@@ -35,16 +39,19 @@ use allod_protocol::{
     },
     step::{
         command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
-        table::Table,
+        table::{Key, Table},
         tx::{StepError, Tx},
     },
 };
+use indexmap::IndexMap;
 use itertools::Itertools;
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// People that are read in one step, which then takes a few milliseconds.
 const READ_AT_ONCE: usize = 50;
+/// So many are read even for a screen, so that a small shop never sees a partial one. That takes a third of a second.
+const AWAITED: usize = 1_000;
 /// Most words of one customer that can be found, and most purposes. A customer alone decides how much is lent, and
 /// this keeps each below 4 KiB.
 const WORDS_MAX: usize = 256;
@@ -61,8 +68,10 @@ pub struct Roster {
     began: Option<Timestamp>,
     /// The numbers of those who have connected since then, until the records that carry them are linked.
     new_numbers: HashSet<String>,
-    /// They are boxed, since a table that grows has room for three times as many for a moment.
-    pub people: HashMap<RelationshipId, Box<Customer>>,
+    /// Whether it has been at the end of the feed.
+    is_filled: bool,
+    /// They lie side by side in the order in which they were read, since each screen goes through all of them.
+    pub people: IndexMap<RelationshipId, Customer>,
     /// What the last activities were about. Most customers lend the same, and a list each would double the roster.
     selections: HashSet<Arc<[Selector]>>,
 }
@@ -77,8 +86,8 @@ pub struct Customer {
     /// When the last activity happened, or else the pairing.
     pub changed: Timestamp,
     last: Option<(ActivityKind, Arc<[Selector]>)>,
-    /// What is lent for, each with the time when the last such loan ends.
-    purposes: Box<[(Purpose, Timestamp)]>,
+    /// The [`place`] of each purpose that is lent for, with the time when the last such loan ends.
+    purposes: Box<[(Option<usize>, Timestamp)]>,
     /// The hashes of each word with its purpose.
     words: Box<[u64]>,
     pub standing: Standing,
@@ -100,7 +109,8 @@ pub struct Standing {
 fn standings(tx: &mut Tx<'_>, people: Vec<RelationshipId>) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
     let mut all = Vec::new();
     let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
-    tx.prefetch(cases.into_iter().chain([Table::Listed.into()]), people.iter().copied())?;
+    let tables = [Table::Listed, Table::Chosen, Table::Relationships];
+    tx.prefetch(cases.into_iter().chain(tables.map(Key::table)), people.iter().copied())?;
     for id in people {
         let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
         let peer = peer.filter(|peer| peer.state != PeerState::Closed);
@@ -121,10 +131,15 @@ fn standings(tx: &mut Tx<'_>, people: Vec<RelationshipId>) -> Result<Vec<(Standi
 }
 
 impl Customer {
-    /// The purposes that the customer lends for at this time.
-    pub fn purposes(&self, now: Timestamp) -> impl Iterator<Item = &Purpose> {
-        self.purposes.iter().filter(move |(_, ends)| now < *ends).map(|(purpose, _)| purpose)
+    /// Whether the customer lends anything at this time.
+    pub fn is_lending(&self, now: Timestamp) -> bool {
+        self.purposes.iter().any(|(_, ends)| now < *ends)
     }
+}
+
+/// A purpose's place in [`Purpose::all`]. A customer can make one up, and nothing can be read for such a one.
+fn place(purpose: &Purpose) -> Option<usize> {
+    Purpose::all().position(|known| known == purpose.as_str())
 }
 
 /// What is looked for.
@@ -193,13 +208,37 @@ impl Roster {
         Some(Activity { person, deed: *deed, selectors: selectors.to_vec(), at: known.changed })
     }
 
+    /// Whether customers may be missing, because they were not read yet.
+    pub const fn is_partial(&self) -> bool {
+        !self.is_filled
+    }
+
+    /// The purposes that any customer lends for at this time.
+    pub fn purposes(&self, now: Timestamp) -> Vec<String> {
+        let mut is_lent_for = vec![false; Purpose::all().count()];
+        for one in self.people.values() {
+            for (purpose, ends) in &one.purposes {
+                if let Some(place) = purpose {
+                    is_lent_for[*place] |= now < *ends;
+                }
+            }
+        }
+        Purpose::all().zip(is_lent_for).filter(|(_, is)| *is).map(|(purpose, _)| purpose.to_owned()).collect()
+    }
+
     /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
     /// number, the company's contact record, or a whole word of a value.
     pub fn find(&self, wanted: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
+        self.find_first(wanted, now, usize::MAX).1
+    }
+
+    /// How many customers [`Self::find`] would return, and so many of the first.
+    pub fn find_first(&self, wanted: &CustomerFilter, now: Timestamp, count: usize) -> (usize, Vec<RelationshipId>) {
         let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
         let words = Vec::from_iter(wanted.words.iter().map(|word| (word.as_str(), hash(word))));
+        let purpose = wanted.purpose.as_ref().map(place);
         let fits = |id: RelationshipId, one: &Customer| {
-            wanted.purpose.as_ref().is_none_or(|wanted| one.purposes(now).any(|purpose| purpose == wanted))
+            purpose.is_none_or(|wanted| one.purposes.iter().any(|(purpose, ends)| *purpose == wanted && now < *ends))
                 && words.iter().enumerate().all(|(place, (word, hash))| {
                     one.searched.contains(word)
                         || wanted.is_in_contact(id, place)
@@ -207,7 +246,13 @@ impl Roster {
                 })
         };
         let found = self.people.iter().filter(|(id, one)| fits(**id, one));
-        found.map(|(id, one)| (Reverse(one.changed), *id)).sorted_unstable().map(|(_, id)| id).collect()
+        let mut found = Vec::from_iter(found.map(|(id, one)| (Reverse(one.changed), id)));
+        let all = found.len();
+        if count < all {
+            found.select_nth_unstable(count);
+            found.truncate(count);
+        }
+        (all, found.into_iter().sorted_unstable().map(|(_, id)| *id).collect())
     }
 
     fn hash(&self, purpose: &Purpose, word: &str) -> u64 {
@@ -221,12 +266,12 @@ impl Roster {
         }
         // Small loans come first, so that a long column can't keep an address from being found.
         view.loans.sort_by_key(|loan| loan.records.len());
-        let (mut purposes, mut words) = (Vec::<(Purpose, Timestamp)>::new(), Vec::new());
+        let (mut purposes, mut words) = (Vec::<(Option<usize>, Timestamp)>::new(), Vec::new());
         for loan in &view.loans {
-            let ends = loan.ends.unwrap_or(Timestamp::NEVER);
-            match purposes.iter_mut().find(|(purpose, _)| *purpose == loan.purpose) {
+            let (place, ends) = (place(&loan.purpose), loan.ends.unwrap_or(Timestamp::NEVER));
+            match purposes.iter_mut().find(|(purpose, _)| *purpose == place) {
                 Some((_, known)) => *known = ends.max(*known),
-                None => purposes.push((loan.purpose.clone(), ends)),
+                None => purposes.push((place, ends)),
             }
             words.extend(lent_words(loan).take(WORDS_MAX - words.len()).map(|word| self.hash(&loan.purpose, &word)));
         }
@@ -242,7 +287,7 @@ impl Roster {
             words: words.into(),
             standing,
         };
-        let former = self.people.insert(view.id, Box::new(customer)).and_then(|former| former.last);
+        let former = self.people.insert(view.id, customer).and_then(|former| former.last);
         // The set holds the only other reference.
         if let Some((_, unused)) = former.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
             self.selections.remove(&unused);
@@ -255,27 +300,31 @@ impl Roster {
         selection
     }
 
-    /// Reads the feed to its end. If this is cut short, the roster is still right up to its cursor.
-    async fn catch_up(&mut self, api: &Api) -> Result<(), Failure> {
+    /// Reads a page of the feed, and returns whether that was its end. If this is cut short, the roster is still right
+    /// up to its cursor.
+    async fn read_on(&mut self, api: &Api) -> Result<bool, Failure> {
         self.began.get_or_insert_with(|| api.now());
-        loop {
-            let page = api.output(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
-            if page.is_restarted {
-                self.people.clear();
-                self.selections.clear();
-            }
-            let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
-            if !people.is_empty() {
-                let views = read(api, &people, None, &Usage::Indexed).await?;
-                let people = people.clone();
-                let standings = api.step(|tx| standings(tx, people)).await?;
-                views.into_iter().zip(standings).for_each(|(view, standing)| self.put(view, standing));
-            }
-            self.cursor = Some(page.cursor);
-            if people.len() < READ_AT_ONCE {
-                return Ok(());
-            }
+        let page = api.output(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
+        if page.is_restarted {
+            self.people.clear();
+            self.selections.clear();
+            self.is_filled = false;
         }
+        let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
+        self.learn(api, &people).await?;
+        let is_end = people.len() < READ_AT_ONCE;
+        self.cursor = Some(page.cursor);
+        self.is_filled |= is_end;
+        Ok(is_end)
+    }
+
+    async fn learn(&mut self, api: &Api, people: &[RelationshipId]) -> Result<(), Failure> {
+        for some in people.chunks(READ_AT_ONCE) {
+            let (views, some) = (read(api, some, None, &Usage::Indexed).await?, some.to_vec());
+            let standings = api.step(|tx| standings(tx, some)).await?;
+            views.into_iter().zip(standings).for_each(|(view, standing)| self.put(view, standing));
+        }
+        Ok(())
     }
 }
 
@@ -320,9 +369,46 @@ fn trimmed(mut view: PersonView) -> PersonView {
 /// # Errors
 /// The node is locked, or a person's.
 pub async fn current(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
-    let mut roster = api.kept::<Mutex<Roster>>().lock_owned().await;
-    roster.catch_up(api).await?;
+    read_up(api, usize::MAX).await
+}
+
+/// The same for a screen, which does not wait until a large company is read after a start.
+///
+/// # Errors
+/// As [`current`].
+pub async fn so_far(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    read_up(api, AWAITED).await
+}
+
+/// Like [`so_far`], but all that it says of these people is as it is now.
+///
+/// # Errors
+/// As [`current`].
+pub async fn knowing(api: &Api, mut people: Vec<RelationshipId>) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    let mut roster = so_far(api).await?;
+    if roster.is_partial() && !people.is_empty() {
+        people.sort_unstable();
+        people.dedup();
+        // The feed would never correct somebody whom it does not list.
+        let listed = api.step(move |tx| {
+            tx.prefetch([Table::Listed], people.iter().copied())?;
+            let listed = people.into_iter().map(|id| tx.has(&Key::listed(id)).map(|is| is.then_some(id)));
+            Ok(listed.flatten_ok().collect::<Result<Vec<_>, _>>()?)
+        });
+        let listed = listed.await?;
+        roster.learn(api, &listed).await?;
+    }
     Ok(roster)
+}
+
+/// Reads the feed to its end, unless the roster is partial with so many people. Others get their turn after each page.
+async fn read_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    loop {
+        let mut roster = api.kept::<Mutex<Roster>>().lock_owned().await;
+        if roster.is_partial() && roster.people.len() >= enough || roster.read_on(api).await? {
+            return Ok(roster);
+        }
+    }
 }
 
 /// Drops the roster. The engine must be locked already, or it could be filled again.
@@ -335,8 +421,14 @@ pub async fn prepare(api: Api) {
     if !api.is_company() {
         return;
     }
-    // Whoever needs the roster meets the same failure, and reports it.
-    let Ok(numbers) = current(&api).await.map(|mut roster| std::mem::take(&mut roster.new_numbers)) else { return };
+    let numbers = loop {
+        match current(&api).await.map(|mut roster| std::mem::take(&mut roster.new_numbers)) {
+            Ok(numbers) => break numbers,
+            Err(failure) if failure.code == Code::Locked || *api.stopping().borrow() => return,
+            // No screen would finish a partial roster.
+            Err(_) => tokio::time::sleep(4 * PAUSE).await,
+        }
+    };
     // If this fails, the screen of each such record still offers the link.
     let _ = link_numbers(&api, numbers).await;
 }

@@ -12,7 +12,9 @@ use allod_app::{
     shards::{Others, Positions},
 };
 use allod_protocol::{
+    exchanges::rights::Request,
     model::{id::RelationshipId, purpose::Purpose},
+    peer::case::{Case, Shelf},
     sharing::{
         audit,
         feed::RecentActivity,
@@ -25,10 +27,11 @@ use allod_protocol::{
     },
 };
 use futures::future::join;
+use tokio::sync::OwnedMutexGuard;
 
 use super::{
     roster,
-    roster::CustomerFilter,
+    roster::{CustomerFilter, Roster},
     rows::{row, unconnected_row, wanted},
 };
 use crate::customers::{merge, merge::NAMED};
@@ -50,7 +53,7 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
         api.run(audit::Searched(purpose)).await?;
     }
     let table = if others.is_empty() {
-        own_table(&api, &wanted, skipped, limit).await?
+        own_table(&api, &wanted, request.so_far, skipped, limit).await?
     } else {
         whole_table(&api, &others, &request, &wanted, at, skipped, limit).await?
     };
@@ -58,29 +61,41 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
     Ok(if searched.is_some() && table.items.is_empty() { CustomerTableJson { found: 0, ..table } } else { table })
 }
 
-async fn own_table(api: &Api, wanted: &CustomerFilter, skipped: usize, limit: usize) -> Reply<CustomerTableJson> {
-    let found = roster::current(api).await?.find(wanted, api.now());
-    let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
-    let (unconnected, rest) =
-        unconnected(api, wanted, skipped.saturating_sub(found.len()), limit - people.len()).await?;
+async fn roster_for(api: &Api, so_far: bool) -> Reply<OwnedMutexGuard<Roster>> {
+    if so_far { roster::so_far(api).await } else { roster::current(api).await }
+}
+
+async fn own_table(
+    api: &Api,
+    wanted: &CustomerFilter,
+    so_far: bool,
+    skipped: usize,
+    limit: usize,
+) -> Reply<CustomerTableJson> {
+    let roster = roster_for(api, so_far).await?;
+    let ((found, first), partial) = (roster.find_first(wanted, api.now(), skipped + limit), roster.is_partial());
+    drop(roster);
+    let people = Vec::from_iter(first.into_iter().skip(skipped));
+    let (unconnected, rest) = unconnected(api, wanted, skipped.saturating_sub(found), limit - people.len()).await?;
     let shown = people.clone();
     let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
     let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
     let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
-    let (roster, now) = (roster::current(api).await?, api.now());
+    let (roster, now) = (roster::knowing(api, people.clone()).await?, api.now());
     let fitting = views.iter().filter(|view| wanted.fits(view));
     let mut items = Vec::from_iter(fitting.map(|view| ListedCustomerJson {
         contact: contacts.remove(&view.id).map(|(record, fields)| OwnContactJson { record, fields }),
         ..row(&roster, view, COLUMN_LISTED)
     }));
-    let (all, end) = (found.len() + unconnected, skipped + people.len() + rest.len());
+    let (all, end) = (found + unconnected, skipped + people.len() + rest.len());
     let unfitting = people.len() - items.len();
     items.extend(rest);
     Ok(CustomerTableJson {
         next: (end < all).then(|| end.to_string()),
         found: all - unfitting,
         unconnected,
-        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        partial,
+        purposes: roster.purposes(now),
         items,
     })
 }
@@ -114,9 +129,11 @@ async fn whole_table(
     let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
     let (own, first) = (others.own(), skipped + limit);
     let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
-    let order_of =
-        |shard| Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first));
-    let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(order_of)).await;
+    let so_far = request.so_far;
+    let order_of = |shard| {
+        Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first).so_far(so_far))
+    };
+    let (order, mut orders) = join(own_order(api, wanted, so_far, start(own), first), others.get(order_of)).await;
     orders.push((own, order?));
     let shares = merge::shares(&orders, skipped, limit);
     let share = |shard: u8| {
@@ -125,10 +142,11 @@ async fn whole_table(
     };
     let rows_of = |shard| {
         let (after, limit) = share(shard);
-        (limit > 0).then(|| ListCustomers::new().search(search).purpose(purpose).after(after.to_string()).limit(limit))
+        let rows = ListCustomers::new().search(search).purpose(purpose).so_far(so_far);
+        (limit > 0).then(|| rows.after(after.to_string()).limit(limit))
     };
     let (after, count) = share(own);
-    let (table, mut tables) = join(own_table(api, wanted, after, count), others.get(rows_of)).await;
+    let (table, mut tables) = join(own_table(api, wanted, so_far, after, count), others.get(rows_of)).await;
     tables.push((own, table?));
     let missing = others.missing();
     orders.retain(|(shard, _)| !missing.contains(shard));
@@ -147,12 +165,13 @@ async fn whole_table(
         next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
         purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
         found,
+        partial: orders.iter().any(|(_, order)| order.partial),
         unconnected: orders.iter().map(|(_, order)| order.unconnected).sum(),
         items,
     })
 }
 
-/// Each of these purposes once. A customer can make one up, and nothing can be read for such a one.
+/// Each of these purposes once.
 fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
     let lent_for: HashSet<_> = lent_for.collect();
     Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
@@ -160,18 +179,25 @@ fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
+    own_order(&api, &wanted, request.so_far, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
 }
 
-async fn own_order(api: &Api, wanted: &CustomerFilter, skipped: usize, first: usize) -> Reply<CustomerOrderJson> {
+async fn own_order(
+    api: &Api,
+    wanted: &CustomerFilter,
+    so_far: bool,
+    skipped: usize,
+    first: usize,
+) -> Reply<CustomerOrderJson> {
     let (unconnected, _) = unconnected(api, wanted, 0, 0).await?;
-    let (roster, now) = (roster::current(api).await?, api.now());
-    let found = roster.find(wanted, now);
-    let changed = found.iter().map(|id| roster.people[id].changed.as_millis());
+    let (roster, now) = (roster_for(api, so_far).await?, api.now());
+    let (found, people) = roster.find_first(wanted, now, skipped.saturating_add(first));
+    let changed = people.iter().map(|id| roster.people[id].changed.as_millis());
     Ok(CustomerOrderJson {
-        found: found.len() + unconnected,
+        found: found + unconnected,
         unconnected,
-        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        partial: roster.is_partial(),
+        purposes: roster.purposes(now),
         changed: changed.chain(std::iter::repeat_n(0, unconnected)).skip(skipped).take(first).collect(),
     })
 }
@@ -193,19 +219,33 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
     Ok(first.map(|(_, since)| HeldPurgesJson { people: waiting.len(), since: Time(*since), systems }))
 }
 
-async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<CustomerNewsJson> {
-    let (own, theirs) = join(own_news(&api), others.repeat()).await;
+async fn customer_news(api: Api, others: Others, request: ShowCustomerNews) -> Reply<CustomerNewsJson> {
+    let (own, theirs) = join(own_news(&api, request.so_far), others.repeat()).await;
     Ok(theirs.into_iter().fold(own?, merge::news))
 }
 
-async fn own_news(api: &Api) -> Reply<CustomerNewsJson> {
+/// Some of the customers who have an open request.
+fn requesting(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
+    const LOOKED_AT: usize = 50;
+    let rows = tx.scan_raw(&Request::prefix(Shelf::Open), None, LOOKED_AT)?;
+    Ok(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(2))).collect())
+}
+
+async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     let activity = api.output(RecentActivity).await?;
     let purges = api.step(held_purges).await?;
-    let (roster, now) = (roster::current(api).await?, api.now());
+    let mut named = Vec::from_iter(activity.iter().map(|one| one.person));
+    if roster_for(api, so_far).await.map(|roster| roster.is_partial())? {
+        named.extend(api.step(requesting).await?);
+    }
+    let (roster, now) = (roster::knowing(api, named.clone()).await?, api.now());
+    // What a partial roster has read of anybody else may be out of date.
+    let (partial, named, mut proposing) = (roster.is_partial(), HashSet::<_>::from_iter(named), 0);
     let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
-    for (id, one) in &roster.people {
+    for (id, one) in roster.people.iter().filter(|(id, _)| !partial || named.contains(*id)) {
         connected += usize::from(one.state != PeerState::Closed);
-        lending += usize::from(one.purposes(now).next().is_some());
+        lending += usize::from(one.is_lending(now));
+        proposing += usize::from(one.standing.proposes);
         requests.extend(one.standing.requests.iter().map(|(due, request)| (*due, *request, *id)));
         asks.extend(one.standing.ask);
         doubted.extend(one.standing.is_doubted.then_some(*id));
@@ -220,12 +260,13 @@ async fn own_news(api: &Api) -> Reply<CustomerNewsJson> {
         shard: None,
     });
     Ok(CustomerNewsJson {
+        partial,
         connected,
         lending,
         deeds: activity.iter().map(|one| CustomerDeedJson { who: roster.who(one.person), did: one.into() }).collect(),
         requests: requests.len(),
         due: due.collect(),
-        proposing: roster.people.values().filter(|one| one.standing.proposes).count(),
+        proposing,
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
         others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),

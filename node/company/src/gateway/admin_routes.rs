@@ -1,19 +1,20 @@
 //! Routes of the control socket under `/v1/keys` and `/v1/systems`. No key of the gateway reaches them.
 
 use allod_api::{
-    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, DoneJson, Items, KeyJson, ListKeys, ListSystems, RemoveKey,
-    RemoveSystem, SystemJson,
+    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, DoneJson, Items, KeyJson,
+    ListKeys, ListSystems, RemoveKey, RemoveSystem, SystemJson, Time,
 };
 use allod_app::{
     server::{Api, Reply, Routes, read_optional_time},
     shards::Others,
 };
+use allod_core::failure::NodeRefusal;
 use allod_daemon::HasNode;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::{
         api_keys::{self, SecretHash},
-        systems::{self, MIRROR},
+        systems::{self, MIRROR, SecretChange, Webhook},
     },
 };
 use data_encoding::HEXLOWER;
@@ -25,7 +26,7 @@ use crate::gateway::webhook;
 const SECRET_PREFIX: &str = "allod_";
 
 pub fn routes() -> Routes {
-    routes!("gateway", [key_list, key_add, key_remove, system_list, system_add, system_remove])
+    routes!("gateway", [key_list, key_add, key_remove, system_list, system_add, system_webhook, system_remove])
 }
 
 async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>> {
@@ -73,13 +74,31 @@ async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<Sy
 
 async fn system_add(api: Api, request: AddSystem) -> Reply<AddedSystemJson> {
     let system = other_than_mirror(request.name)?;
-    let webhook = match request.webhook {
-        Some(url) => Some(webhook::new(url, api.node().settings.gateway.private_webhooks).await?),
-        None => None,
-    };
+    let webhook = checked_url(&api, request.webhook).await?.map(|url| Webhook { url, secret: webhook::new_secret() });
     let webhook_secret = webhook.as_ref().map(|webhook| webhook.secret.clone());
     api.run(systems::AddSystem { name: system.clone(), answers_rights: request.rights, webhook }).await?;
     Ok(AddedSystemJson { system, webhook_secret })
+}
+
+async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhookJson> {
+    if request.url.is_none() && !request.new_secret {
+        return Err(NodeRefusal::BadWebhook {}.into());
+    }
+    let (system, url) = (other_than_mirror(request.name)?, checked_url(&api, request.url).await?);
+    let (secret, replaces_secret) = (webhook::new_secret(), request.new_secret);
+    let change = systems::ChangeWebhook { system: system.clone(), url, secret: secret.clone(), replaces_secret };
+    let (webhook_secret, former_secret_until) = match api.output(change).await? {
+        SecretChange::Kept => (None, None),
+        SecretChange::First => (Some(secret), None),
+        SecretChange::Replaced(until) => (Some(secret), Some(Time(until))),
+    };
+    api.kept::<webhook::Changed>().0.notify_one();
+    Ok(ChangedWebhookJson { system, webhook_secret, former_secret_until })
+}
+
+async fn checked_url(api: &Api, url: Option<String>) -> Reply<Option<String>> {
+    let Some(url) = url else { return Ok(None) };
+    Ok(Some(webhook::checked(url, api.node().settings.gateway.private_webhooks).await?))
 }
 
 async fn system_remove(api: Api, RemoveSystem { name }: RemoveSystem) -> Reply<DoneJson> {

@@ -10,13 +10,17 @@ use allod_app::{
 };
 use allod_core::limits::LONG_POLL;
 use allod_formats::qr;
+use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{id::InvitationId, refusal::Refusal},
     step::command::{self, PairingView, WordsAre},
 };
+use axum::Extension;
+use serde_json::json;
 use tokio::time::timeout;
 
-use super::caller::person;
+use super::{caller::person, idempotency::Repeated};
+use crate::gateway_errors::advice::reword;
 
 pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJson> {
     let GatewayInvite { customer, account, ask, expires_s, svg } = request;
@@ -49,7 +53,12 @@ fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
     if let Some(Refusal::PairingUnheard { peer }) = &mut view.ended {
         *peer = view.customer.clone().unwrap_or_default();
     }
-    Ok(pairing_json(view))
+    let error = view.ended.clone().map(|refusal| {
+        let mut error = error_json(&refusal.into()).error;
+        reword(&mut error);
+        json!(error)
+    });
+    Ok(PairingJson { error, ..pairing_json(view) })
 }
 
 pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> Reply<PairingJson> {
@@ -61,7 +70,11 @@ pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> R
     }
 }
 
-pub async fn confirm(api: Api, GatewayConfirm { id, body: request }: GatewayConfirm) -> Reply<PairingJson> {
+pub async fn confirm(api: Api, repeated: Option<Extension<Repeated>>, request: GatewayConfirm) -> Reply<PairingJson> {
+    let GatewayConfirm { id, body: request } = request;
+    if repeated.is_some() {
+        return unnamed(look(&api, &id).await?);
+    }
     let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
     unnamed(api.output(command::Confirm { id: look(&api, &id).await?.id, words }).await?)
 }

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople, GatewayReadFeed, Items,
-    ListedPersonJson,
+    ListedPersonJson, PersonState,
 };
 use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
 use allod_core::system::reached;
@@ -28,10 +28,10 @@ pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople
     let mut people = api.output(ListPeople { customer, after, limit: page.limit + 1 }).await?;
     let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
     people.truncate(page.limit);
-    let items = people.into_iter().map(|(id, customer, state)| ListedPersonJson {
+    let items = people.into_iter().map(|(id, customer, state, is_paused)| ListedPersonJson {
         person: id.long(),
         customer,
-        state: state.into(),
+        state: PersonState::of(state, is_paused),
     });
     Ok(Items { items: items.collect(), next })
 }

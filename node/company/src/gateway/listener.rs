@@ -7,34 +7,42 @@ use std::{
     sync::Arc,
 };
 
-use allod_core::failure::NodeRefusal;
-use allod_crypto::sha256;
-use allod_home::config::GatewaySettings;
-use rustls::{
-    ServerConfig,
-    pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject},
+use allod_app::server::Api;
+use allod_core::{
+    computer::tls::{self, Certificate, Stream},
+    failure::NodeRefusal,
 };
-use tokio::net::{TcpListener, TcpStream, lookup_host};
-use tokio_rustls::TlsAcceptor;
-use zeroize::Zeroizing;
+use allod_home::config::GatewaySettings;
+use tokio::{
+    net::{TcpListener, TcpStream, lookup_host},
+    sync::watch,
+};
 
-use crate::shards::Stream;
+/// The orders to reload, which every port of a node follows.
+#[derive(Default)]
+pub struct Reloads(watch::Sender<()>);
+
+impl Reloads {
+    /// Has each port read its certificate again.
+    pub fn order(&self) {
+        tracing::info!(ports_with_certificate = self.0.receiver_count(), "reloading");
+        self.0.send_replace(());
+    }
+}
 
 /// The gateway's port.
 pub struct Listener {
     port: TcpListener,
-    tls: Option<TlsAcceptor>,
+    tls: Option<Arc<Certificate>>,
     url: String,
     announced: Option<String>,
-    /// The SHA-256 of its certificate.
-    pub certificate: Option<[u8; 32]>,
 }
 
 /// A connection before its TLS handshake.
 pub struct Accepted {
     pub from: IpAddr,
     stream: TcpStream,
-    tls: Option<TlsAcceptor>,
+    tls: Option<Arc<Certificate>>,
 }
 
 impl Listener {
@@ -48,11 +56,10 @@ impl Listener {
         let found = lookup_host(address).await.ok().and_then(|all| all.min_by_key(SocketAddr::is_ipv6));
         let place = found.ok_or_else(|| NodeRefusal::GatewayAddress { address: address.clone() })?;
         let tls = match (&settings.tls_cert, &settings.tls_key) {
-            (Some(chain), Some(key)) => Some(acceptor(&home.join(chain), &home.join(key))?),
+            (Some(chain), Some(key)) => Some(Certificate::load(home.join(chain), home.join(key))?),
             (None, None) if place.ip().to_canonical().is_loopback() => None,
             _ => return Err(NodeRefusal::GatewayNeedsTls { address: address.clone() }),
         };
-        let (tls, certificate) = tls.unzip();
         let announced = settings.announce.as_ref().map(|address| checked(address, tls.is_some())).transpose()?;
         let failed = |error: io::Error| NodeRefusal::GatewayPort { address: address.clone(), why: error.to_string() };
         let port = TcpListener::bind(place).await.map_err(failed)?;
@@ -60,7 +67,7 @@ impl Listener {
         let host = address.rsplit_once(':').map_or("", |(host, _)| host);
         let scheme = if tls.is_some() { "https" } else { "http" };
         let url = format!("{scheme}://{host}:{}", port.local_addr().map_err(failed)?.port());
-        Ok(Some(Self { port, tls, url, announced, certificate }))
+        Ok(Some(Self { port, tls, url, announced }))
     }
 
     /// Its URL, with the port that was bound and without a path.
@@ -80,6 +87,30 @@ impl Listener {
         format!("{}://{address}", if self.tls.is_some() { "https" } else { "http" })
     }
 
+    /// The SHA-256 of its certificate.
+    #[must_use]
+    pub fn certificate(&self) -> Option<[u8; 32]> {
+        self.tls.as_deref().map(Certificate::hash)
+    }
+
+    /// Follows the node's [`Reloads`], and calls `then` with the hash of the certificate in use after each. `name` is
+    /// the port's name in the log.
+    pub fn keep_reloading<F: Fn([u8; 32])>(
+        &self,
+        api: &Api,
+        name: &'static str,
+        then: F,
+    ) -> impl Future<Output = ()> + use<F> {
+        let following = self.tls.clone().map(|certificate| (certificate, api.kept::<Reloads>().0.subscribe()));
+        async move {
+            let Some((certificate, mut orders)) = following else { return };
+            while orders.changed().await.is_ok() {
+                certificate.reload(name).await;
+                then(certificate.hash());
+            }
+        }
+    }
+
     /// Waits for the next connection.
     pub async fn accept(&self) -> io::Result<Accepted> {
         let (stream, from) = self.port.accept().await?;
@@ -92,10 +123,7 @@ impl Listener {
 impl Accepted {
     /// Makes the TLS handshake, if the gateway has a certificate. The caller limits its time.
     pub async fn open(self) -> io::Result<Box<dyn Stream>> {
-        Ok(match self.tls {
-            Some(tls) => Box::new(tls.accept(self.stream).await?),
-            None => Box::new(self.stream),
-        })
+        tls::accept(self.tls.as_deref(), self.stream).await
     }
 }
 
@@ -125,26 +153,4 @@ pub(crate) fn own_address(any: IpAddr) -> IpAddr {
             .find(|ip| ip.is_ipv4() || any.is_ipv6())
     };
     routed.ok().map(|place| place.ip()).or_else(listed).unwrap_or(Ipv4Addr::LOCALHOST.into())
-}
-
-/// The acceptor, and the SHA-256 of its certificate.
-fn acceptor(chain: &Path, key: &Path) -> Result<(TlsAcceptor, [u8; 32]), NodeRefusal> {
-    let read = |path: &Path| {
-        let failed = |error: io::Error| NodeRefusal::HomeIo { path: shown(path), detail: error.to_string() };
-        std::fs::read(path).map(Zeroizing::new).map_err(failed)
-    };
-    let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls { path: shown(path), fault: fault.to_owned() };
-    let certificates = CertificateDer::pem_slice_iter(&read(chain)?).collect::<Result<Vec<_>, _>>();
-    let certificates = certificates.ok().filter(|all| !all.is_empty()).ok_or_else(|| unusable(chain, "certificate"))?;
-    let hash = sha256(&[&certificates[0]]);
-    let secret = PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
-    let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
-        .with_safe_default_protocol_versions()
-        .and_then(|config| config.with_no_client_auth().with_single_cert(certificates, secret))
-        .map_err(|_| unusable(key, "other"))?;
-    Ok((TlsAcceptor::from(Arc::new(config)), hash))
-}
-
-fn shown(path: &Path) -> String {
-    path.display().to_string()
 }

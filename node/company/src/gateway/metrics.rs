@@ -1,7 +1,7 @@
 //! The gateway's `/metrics`, which holds counts and never a name.
 //!
-//! A node on PostgreSQL also tells how it holds its shard. Without the lease it tells only that, which is when an
-//! operator needs it most.
+//! A node on PostgreSQL also tells how it holds its shard. Without the lease it tells only that and its calls, which is
+//! when an operator needs them most.
 
 use std::{
     collections::VecDeque,
@@ -31,6 +31,7 @@ use tokio::sync::Mutex;
 
 use crate::{
     gateway::{
+        access_log::Counts,
         open_metrics::{CONTENT_TYPE, Metrics},
         webhook::Attempts,
     },
@@ -77,7 +78,7 @@ pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<R
         _ = lease.lapsed() => None,
         counts = recent_counts(&api) => Some(counts?).filter(|_| lease.confirm().is_ok()),
     };
-    let own = of_shard(&api);
+    let own = of_node(&api);
     Ok(answer(counts.map_or_else(|| own.text(), |counts| own.text_before(&counts))))
 }
 
@@ -86,7 +87,7 @@ pub fn for_known_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
     let hash = key_hash(headers);
     let is_known = |(known, at): &([u8; 32], Instant)| *known == hash && at.elapsed() < READER_KNOWN_FOR;
     let is_known = locked(&api.kept::<Readers>().0).iter().any(is_known);
-    is_known.then(|| answer(of_shard(api).text()))
+    is_known.then(|| answer(of_node(api).text()))
 }
 
 fn key_hash(headers: &HeaderMap) -> [u8; 32] {
@@ -97,9 +98,10 @@ fn answer(text: String) -> Response {
     ([("content-type", CONTENT_TYPE), ("cache-control", "no-store")], text).into_response()
 }
 
-/// How this node holds its shard. It reads no row, and is empty on a local store.
-fn of_shard(api: &Api) -> Metrics {
+/// This node's calls, and how it holds its shard if it has one. It reads no row.
+fn of_node(api: &Api) -> Metrics {
     let (mut all, lease) = (Metrics::default(), &api.node().lease);
+    api.kept::<Counts>().add_to(&mut all);
     let Some(shard) = &api.node().shard else { return all };
     let roles = ["writer", "standby"].map(|role| (role, u64::from(lease.role() == role)));
     all.gauges("role", "1 for what this node is", "role", &roles);
@@ -137,6 +139,8 @@ async fn count(api: &Api) -> Reply<Metrics> {
 
     let status = api.output(command::Status {}).await?;
     all.gauges("peers", "Relationships that run", "state", &[("paired", status.peers_paired)]);
+    let (back, away) = (("back", status.peers_back), ("away", status.peers_away));
+    all.gauges("customers", "Customers who are back after a restore, and those who are not", "state", &[back, away]);
     all.gauge("sessions", "Customers who are connected now", status.peers_online);
     let grants = [("held", status.grants_held), ("given", status.grants_given)];
     all.gauges("grants", "Loans and gifts that run", "direction", &grants);
@@ -155,7 +159,8 @@ async fn count(api: &Api) -> Reply<Metrics> {
     let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
     all.gauge("systems_lag_seconds", "The age of the oldest change that a system has not confirmed", oldest);
     if let Some(mirror) = mirror::status(api).await? {
-        all.gauge("mirror_up", "0 if its database does not work", u64::from(mirror.fault.is_none()));
+        let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::Unreviewed;
+        all.gauge("mirror_up", "0 if its database does not work, or if it waits for a review", is_up.into());
         all.gauge("mirror_due", "People whom the mirror has not written", mirror.due);
         all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag_s);
     }

@@ -20,7 +20,7 @@ use prometheus_client::{
         family::Family,
         gauge::{ConstGauge, Gauge},
     },
-    registry::Registry,
+    registry::{Metric, Registry},
 };
 
 /// The media type of [`Metrics::text`].
@@ -73,6 +73,11 @@ impl Metrics {
             family.get_or_create(&[(label, *word)]).inc_by(*value);
         }
         self.0.register(name, help, family);
+    }
+
+    /// Adds a metric that is kept between answers.
+    pub(super) fn add(&mut self, name: &'static str, help: &'static str, metric: impl Metric) {
+        self.0.register(name, help, metric);
     }
 
     /// The whole answer.

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ChangedPersonJson, GatewayGiveRecord, GatewayPassed, GatewayReadPerson, GatewaySendInvoice, GatewaySetCustomer,
-    GatewayUsed, GivenJson, LentRecordJson, PassedJson, PersonJson, Time, convert_all,
+    GatewayUsed, GivenJson, LentRecordJson, PassedJson, PausedLoanJson, PersonJson, PersonState, Time, convert_all,
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
@@ -16,11 +16,15 @@ use allod_protocol::{
     operations::checks::ChecksWith,
     operations::customer_list::Label,
     peer::petname::EVERYBODY,
-    sharing::api_keys::Scope,
+    sharing::{api_keys::Scope, calls::HasChanged},
     step::command::{self, LoanView, PersonView, Usage},
 };
+use axum::Extension;
 
-use super::caller::{Caller, person, told_to};
+use super::{
+    caller::{Caller, person, told_to},
+    idempotency::Repeated,
+};
 use crate::give;
 
 async fn read(api: &Api, command: command::ReadPeople) -> Reply<PersonView> {
@@ -47,18 +51,39 @@ pub async fn read_person(api: Api, caller: Caller, request: GatewayReadPerson) -
         (Some(_), Some(_)) => return Err(bad_parameter("reason", "is not for a system, which calls `used`")),
     };
     let (people, purposes) = (vec![person(&api, request.person).await?], Some(caller.key.purposes()));
-    let PersonView { id, customer, state, loans, is_cut, .. } =
+    let PersonView { id, customer, state, loans, is_cut, is_paused, withheld, .. } =
         read(&api, command::ReadPeople { people, purposes, usage }).await?;
     let lent = loans.into_iter().flat_map(lent).collect();
     let reads_age = caller.key.scopes.contains(&Scope::Read(read_purpose("AgeVerification")?));
     let checked = if reads_age { Some(convert_all(api.output(ChecksWith(id.long())).await?)) } else { None };
-    Ok(PersonJson { person: id.long(), customer, state: state.into(), lent, cut: is_cut, checked })
+    let paused = Vec::from_iter(withheld.into_iter().map(|loan| PausedLoanJson {
+        grant: loan.grant,
+        purpose: loan.purpose.to_string(),
+        paths: loan.selectors.iter().map(ToString::to_string).collect(),
+    }));
+    let state = PersonState::of(state, is_paused);
+    Ok(PersonJson { person: id.long(), customer, state, lent, paused, cut: is_cut, checked })
 }
 
-pub async fn passed(api: Api, caller: Caller, request: GatewayPassed) -> Reply<PassedJson> {
-    let (people, purposes) = (vec![person(&api, request.person).await?], Some(caller.key.purposes()));
-    let usage = Usage::Passed { to: request.to, reason: request.reason };
-    let PersonView { loans, is_cut, .. } = read(&api, command::ReadPeople { people, purposes, usage }).await?;
+pub async fn passed(
+    api: Api,
+    caller: Caller,
+    repeated: Option<Extension<Repeated>>,
+    request: GatewayPassed,
+) -> Reply<PassedJson> {
+    let (id, purposes) = (person(&api, request.person).await?, Some(caller.key.purposes()));
+    let usage = match repeated {
+        None => Usage::Passed { to: request.to, reason: request.reason },
+        Some(_) => Usage::PassedAgain { to: request.to },
+    };
+    let PersonView { loans, is_cut, .. } =
+        read(&api, command::ReadPeople { people: vec![id], purposes, usage }).await?;
+    // She was told once, about the values of that time. This comes after the read, so no change slips in between.
+    if let Some(Extension(Repeated(feed))) = repeated
+        && api.output(HasChanged(id, feed)).await?
+    {
+        return Err(NodeRefusal::CallOutdated {}.into());
+    }
     Ok(PassedJson { lent: loans.into_iter().flat_map(lent).collect(), cut: is_cut })
 }
 

@@ -1,11 +1,13 @@
 //! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI document.
 
-use allod_app::server::{Api, ApiError, Routes, document, input::enforced, shown};
+use allod_api::Route;
+use allod_app::server::{Api, ApiError, Routes, input::enforced, shown};
 use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
-use serde_json::json;
 
-use super::{api_key_check::require_scope, connect, feed, metrics, people, rights, selling, threads};
+use super::{
+    api_key_check::require_scope, connect, feed, idempotency, metrics, people, rights, schema, selling, threads,
+};
 use crate::{
     codes,
     shards::router::{Port, around},
@@ -13,14 +15,6 @@ use crate::{
 
 /// The one path that needs no key.
 pub const DOCUMENT: &str = "/v1/openapi.json";
-
-const ABOUT: &str = "A company's programs call this with `Authorization: Bearer SECRET`. Each operation's tag is the \
-                     scope that its key needs, where `read` stands for `read:PURPOSE`. A person is named by the whole \
-                     `c-` id. Times are RFC 3339, UTC. If the company has several shards, any gateway answers for all \
-                     of them.";
-const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks the scope or nothing \
-                       is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try again after \
-                       `Retry-After`, also if the customer's shard is down";
 
 /// A scope with its handlers. It is also their tag in the document.
 macro_rules! scope {
@@ -45,17 +39,19 @@ fn scopes() -> [(&'static str, Routes); 11] {
     ]
 }
 
+/// The routes of its operations.
+pub fn routes() -> Vec<Route> {
+    scopes().iter().flat_map(|(_, routes)| &routes.entries).map(|entry| entry.route).collect()
+}
+
 /// All that the gateway answers.
 pub fn router(api: Api) -> Router {
     let Routes { router, entries } = Routes::from(scopes().map(|(scope, routes)| {
         // The layer that is added last comes first, so no shard is asked before the scope is checked.
-        let Routes { router, entries } = around(routes, &api, Port::Gateway);
+        let Routes { router, entries } = around(idempotency::around(routes, &api), &api, Port::Gateway);
         Routes { router: router.route_layer(middleware::map_request_with_state(scope, require_scope)), entries }
     }));
-    let mut described = document::document(&entries, "Allod's gateway", ABOUT, REFUSED);
-    described["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
-    described["security"] = json!([{ "key": [] }]);
-    let text = axum::body::Bytes::from(described.to_string());
+    let text = axum::body::Bytes::from(schema::of(&entries).to_string());
     enforced(router, &entries)
         .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
         .fallback(no_route)
@@ -76,6 +72,31 @@ mod tests {
     use allod_api::Routing;
 
     use super::*;
+
+    #[test]
+    fn the_document_lists_the_words_of_each_state_and_the_members_of_each_body() {
+        let entries = Vec::from_iter(scopes().into_iter().flat_map(|(_, routes)| routes.entries));
+        let (document, mut states) = (schema::of(&entries), 0);
+        let resolved = |schema: &'_ serde_json::Value| match schema["$ref"].as_str() {
+            Some(path) => document.pointer(&path[1..]).unwrap().clone(),
+            None => schema.clone(),
+        };
+        for (name, schema) in document["components"]["schemas"].as_object().unwrap() {
+            for state in ["state", "stage"].iter().filter_map(|member| schema["properties"].get(member)) {
+                assert!(resolved(state)["enum"].is_array(), "{name}");
+                states += 1;
+            }
+        }
+        assert!(states > 5);
+        for (path, methods) in document["paths"].as_object().unwrap() {
+            for body in methods.as_object().unwrap().values().filter_map(|operation| operation.get("requestBody")) {
+                assert!(resolved(&body["content"]["application/json"]["schema"])["properties"].is_object(), "{path}");
+            }
+        }
+        let offer = document["components"]["schemas"]["OfferFile"]["properties"].as_object().unwrap();
+        assert_eq!(offer.len(), allod_formats::offer::MEMBERS.len());
+        assert!(allod_formats::offer::MEMBERS.iter().all(|member| offer.contains_key(*member)));
+    }
 
     #[test]
     fn each_operation_about_a_customer_a_pairing_or_selling_names_its_shards() {

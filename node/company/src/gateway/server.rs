@@ -1,4 +1,4 @@
-//! Serves the gateway's port, and answers only calls that carry an API key.
+//! Serves the gateway's port, and answers only probes and calls that carry an API key.
 //!
 //! The key is checked before a body is read, so an anonymous caller costs one connection and one lookup. The
 //! company's other nodes authenticate with a credential of their own.
@@ -21,6 +21,7 @@ use axum::{
     http::{HeaderValue, Method, Request, header},
     response::{IntoResponse, Response},
 };
+use futures::future::Either;
 use hyper::body::Incoming;
 use tokio::{
     task::{JoinHandle, JoinSet},
@@ -30,9 +31,11 @@ use tokio::{
 use super::api_key_check::ApiKeyCheck;
 use crate::{
     gateway::{
+        access_log::{self, AccessLog},
         connection_limits::{ConnectionLimits, Pool, Slot},
+        idempotency::keep_sweeping,
         listener::{Accepted, Listener},
-        router, shard_control, webhook,
+        probes, router, shard_control, webhook,
     },
     gateway_errors::{refusal, rewritten},
     shards::{CONTROL, CREDENTIAL, HasShards, RECOGNISED, balancing, remote_key_lookup},
@@ -43,16 +46,22 @@ struct Server {
     router: Router,
     control: Router,
     keys: ApiKeyCheck,
+    log: AccessLog,
     pace: Pace,
 }
 
 /// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to finish.
 pub async fn serve(listener: Listener, api: Api, control: Router) {
-    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate));
+    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
+    // The company's other nodes trust only the certificate that was announced.
+    let (shards, url) = (api.shards().cloned(), listener.announced());
+    let announce = move |hash| shards.iter().for_each(|shards| shards.announce(url.clone(), Some(hash)));
+    let reloading = tokio::spawn(listener.keep_reloading(&api, "gateway", announce));
     let counting = api.shards().map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
-    let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept()));
+    let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept(), api.kept()));
     let (router, pace) = (router::router(api.clone()), Pace { file_max_bytes: 0, ..Pace::default() });
-    let server = Arc::new(Server { keys: ApiKeyCheck::new(api.clone()), api, router, control, pace });
+    let (sweeping, log) = (tokio::spawn(keep_sweeping(api.clone())), AccessLog::new(router::routes(), api.kept()));
+    let server = Arc::new(Server { keys: ApiKeyCheck::new(api.clone()), log, api, router, control, pace });
     let (limits, mut connections, mut accept_errors) =
         (ConnectionLimits::default(), JoinSet::new(), LogLimiter::default());
     loop {
@@ -75,6 +84,8 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
         }
     }
     webhooks.abort();
+    sweeping.abort();
+    reloading.abort();
     counting.inspect(JoinHandle::abort);
     drop(listener);
     let _ = timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
@@ -85,7 +96,10 @@ impl Server {
         let (pace, stopping, own_slot) = (self.pace, self.api.stopping(), Arc::clone(&slot));
         let served = async move {
             if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
-                let answer = move |request| Arc::clone(&self).answer(request, Arc::clone(&own_slot));
+                let answer = move |request| match probes::answer(&self.api, &request) {
+                    Some(response) => Either::Left(std::future::ready(closing(response))),
+                    None => Either::Right(Arc::clone(&self).answer(request, Arc::clone(&own_slot))),
+                };
                 socket::converse(stream, pace, stopping, answer).await;
             }
         };
@@ -97,7 +111,8 @@ impl Server {
 
     async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Response {
         let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL)) else {
-            return self.answer_program(request, Some(&slot)).await;
+            let line = self.log.begin(&mut request);
+            return line.end(self.answer_program(request, Some(&slot)).await);
         };
         // A call that was meant for another process must not be passed on, or it might come back.
         if !shards.recognises(credential) {
@@ -125,6 +140,7 @@ impl Server {
         if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
             match self.keys.authenticate(request.headers(), slot).await {
                 Ok(caller) => {
+                    access_log::note_key(&request, caller.key.id);
                     request.extensions_mut().insert(caller.actor());
                     request.extensions_mut().insert(caller)
                 }

@@ -24,13 +24,14 @@ use allod_daemon::Node;
 use allod_formats::time_text::{known_time, now};
 use allod_protocol::sharing::{
     feed::Cursor,
-    systems::{Bells, EndWebhook, Webhook, WishBells},
+    systems::{Bell, Bells, EndWebhook, Webhook, WishBells},
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
 use serde_json::json;
 use standardwebhooks::{HEADER_WEBHOOK_ID, HEADER_WEBHOOK_SIGNATURE, HEADER_WEBHOOK_TIMESTAMP};
 use tokio::{
+    sync::Notify,
     task::JoinSet,
     time::{Instant, sleep, sleep_until},
 };
@@ -50,12 +51,12 @@ const POLLS_APART: Duration = Duration::from_millis(100);
 /// How often a locked node is looked at again.
 const WHILE_LOCKED: Duration = Duration::from_secs(2);
 
-/// Checks a URL, and draws the secret that signs its notifications.
+/// Checks the URL of a webhook.
 ///
 /// # Errors
 /// If it is no HTTP URL. Unless `allows_private`, also if it is not HTTPS or leads into a private network now. Each
 /// delivery checks that again.
-pub async fn new(url: String, allows_private: bool) -> Result<Webhook, NodeRefusal> {
+pub async fn checked(url: String, allows_private: bool) -> Result<String, NodeRefusal> {
     let is_usable = |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && url.len() <= URL_MAX_BYTES;
     let uri = url.parse::<Uri>().ok().filter(is_usable).ok_or(NodeRefusal::BadWebhook {})?;
     let host = uri.host().filter(|host| !host.is_empty()).ok_or(NodeRefusal::BadWebhook {})?;
@@ -65,8 +66,17 @@ pub async fn new(url: String, allows_private: bool) -> Result<Webhook, NodeRefus
             return Err(NodeRefusal::PrivateWebhook {});
         }
     }
-    Ok(Webhook { url, secret: format!("whsec_{}", BASE64.encode(&random::<32>())) })
+    Ok(url)
 }
+
+/// Draws a secret that signs notifications.
+pub fn new_secret() -> String {
+    format!("whsec_{}", BASE64.encode(&random::<32>()))
+}
+
+/// Tells the deliveries that a webhook was changed here. One that was failing is then tried at once.
+#[derive(Default)]
+pub struct Changed(pub Notify);
 
 /// How the attempts since the start ended.
 #[derive(Default)]
@@ -151,22 +161,23 @@ impl Delivery {
 }
 
 /// Notifies the systems of a node. It never returns.
-pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
+pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: Arc<Changed>) {
     let (mut feed, mut under_way) = (node.event_buffer.changes.feed(), JoinSet::new());
     let reach = if node.settings.gateway.private_webhooks { Reach::Any } else { Reach::PublicOnly };
-    // The names of systems are secret while the node is locked, so each is known by a hash of its webhook's secret.
+    // The names of systems are secret while the node is locked, so each is known by a hash of its webhook.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
-    let mut last_wish = 0;
+    let (mut last_wish, mut shared) = (0, node.event_buffer.changes.shared());
     loop {
         feed.mark_unchanged();
         let mut wake = Instant::now() + RETRY_MAX;
         match due(&node, last_wish).await {
             Err(_) => wake = Instant::now() + WHILE_LOCKED,
             Ok(due) => {
-                let due_ids = BTreeSet::from_iter(due.iter().map(|(webhook, news)| (webhook.id(), news.kind())));
+                let due_ids = BTreeSet::from_iter(due.iter().map(|(bell, news)| (bell.webhook.id(), news.kind())));
                 all.retain(|id, delivery| due_ids.contains(id) || delivery.not_before.is_none_or(is_ahead));
-                for (webhook, news) in due {
-                    let delivery = all.entry((webhook.id(), news.kind())).or_insert_with(Delivery::new);
+                for (bell, news) in due {
+                    let id = bell.webhook.id();
+                    let delivery = all.entry((id, news.kind())).or_insert_with(Delivery::new);
                     match delivery.not_before.filter(|_| delivery.delivered != Some(news)) {
                         Some(at) if is_ahead(at) => wake = wake.min(at),
                         Some(_) => {
@@ -174,7 +185,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
                             let notification =
                                 delivery.notification.get_or_insert_with(|| new_notification(news)).clone();
                             under_way.spawn(async move {
-                                (webhook.id(), news, attempt(webhook, notification, reach).await)
+                                (id, bell.system.clone(), news, attempt(bell, notification, reach).await)
                             });
                         }
                         None => {}
@@ -189,7 +200,9 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
                 last_wish = node.event_buffer.newest().max(number);
             }
             () = sleep_until(wake) => {}
-            Some(Ok((id, news, (outcome, status, asked_pause)))) = under_way.join_next() => {
+            () = changed.0.notified() => {}
+            Ok(()) = shared.changed() => sleep(POLLS_APART).await,
+            Some(Ok((id, system, news, (outcome, status, asked_pause)))) = under_way.join_next() => {
                 attempts.counts[outcome as usize].fetch_add(1, Ordering::Relaxed);
                 match outcome {
                     AttemptOutcome::Delivered | AttemptOutcome::Gone => locked(&attempts.failing).remove(&id),
@@ -199,13 +212,13 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
                 match outcome {
                     AttemptOutcome::Delivered => {}
                     AttemptOutcome::Failed => {
-                        tracing::warn!(status, "a webhook was not delivered, and will be tried again");
+                        tracing::warn!(%system, status, "a webhook was not delivered, and will be tried again");
                     }
                     AttemptOutcome::Refused => {
-                        tracing::warn!("a webhook's address needs private_webhooks in config.toml");
+                        tracing::warn!(%system, "a webhook's address needs private_webhooks in config.toml");
                     }
                     AttemptOutcome::Gone => {
-                        tracing::warn!("a webhook answered 410, which ends it");
+                        tracing::warn!(%system, status, "a webhook answered 410, which ends it");
                         // If this is refused, the next attempt gets the same answer.
                         let _ = node.engine.run(EndWebhook(id)).await;
                     }
@@ -216,11 +229,11 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
 }
 
 /// The webhooks that have news, whether or not they were notified of it already.
-async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Webhook, News)>, Failure> {
+async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Bell, News)>, Failure> {
     let (end, behind) = node.engine.output(Bells).await?;
     let selling = if last_wish == 0 { Vec::new() } else { node.engine.output(WishBells).await? };
-    let behind = behind.into_iter().map(|webhook| (webhook, News::Feed(end)));
-    Ok(behind.chain(selling.into_iter().map(|webhook| (webhook, News::Wishes(last_wish)))).collect())
+    let behind = behind.into_iter().map(|bell| (bell, News::Feed(end)));
+    Ok(behind.chain(selling.into_iter().map(|bell| (bell, News::Wishes(last_wish)))).collect())
 }
 
 fn is_ahead(at: Instant) -> bool {
@@ -233,18 +246,18 @@ fn new_notification(news: News) -> (String, String) {
 }
 
 /// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system asked for.
-async fn attempt(webhook: Webhook, (id, body): (String, String), reach: Reach) -> (AttemptOutcome, u16, Duration) {
+async fn attempt(bell: Bell, (id, body): (String, String), reach: Reach) -> (AttemptOutcome, u16, Duration) {
     let (told, outcome) = tokio::sync::oneshot::channel();
     // A stopping runtime waits for its blocking pool, and must not wait for a silent system.
-    let _ =
-        std::thread::Builder::new().name("webhook".into()).spawn(move || told.send(post(&webhook, &id, &body, reach)));
+    let _ = std::thread::Builder::new().name("webhook".into()).spawn(move || told.send(post(&bell, &id, &body, reach)));
     outcome.await.ok().flatten().unwrap_or((AttemptOutcome::Failed, 0, Duration::ZERO))
 }
 
-fn post(webhook: &Webhook, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutcome, u16, Duration)> {
+fn post(bell: &Bell, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutcome, u16, Duration)> {
     let seconds = i64::try_from(now().as_millis() / 1_000).ok()?;
-    let signature = standardwebhooks::Webhook::new(&webhook.secret).ok()?.sign(id, seconds, body.as_bytes()).ok()?;
-    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true).post(&webhook.url).config();
+    let sign = |secret| standardwebhooks::Webhook::new(secret).ok()?.sign(id, seconds, body.as_bytes()).ok();
+    let signature = bell.secrets(now()).map(sign).collect::<Option<Vec<_>>>()?.join(" ");
+    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true).post(&bell.webhook.url).config();
     let sent = (request.http_status_as_error(false).https_only(reach == Reach::PublicOnly).build())
         .header("content-type", "application/json")
         .header(HEADER_WEBHOOK_ID, id)

@@ -120,6 +120,20 @@ impl Database {
         tx.commit().await
     }
 
+    /// Creates the views that an older program did not have. Tables and indexes are left alone, since building one
+    /// would hold up purges.
+    pub(super) async fn add_views(&mut self) -> Result<(), Fault> {
+        let tx = self.begin().await?;
+        let found = tx.parts().await?.unwrap_or_default();
+        let is_wanted = |(name, sql): &(String, String)| sql.starts_with("CREATE VIEW") && !found.contains(name);
+        let statements = schema::parts().into_iter().filter(is_wanted).map(|(_, sql)| sql).join(";\n");
+        if statements.is_empty() {
+            return tx.rollback().await;
+        }
+        answer(tx.inner.batch_execute(&statements)).await?;
+        tx.commit().await
+    }
+
     /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
     pub(super) async fn position(&mut self) -> Result<Option<i64>, Fault> {
         let tx = self.begin().await?;

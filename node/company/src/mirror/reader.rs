@@ -1,4 +1,7 @@
 //! Reads the feed and its people from the engine, in batches of bounded size.
+//!
+//! The feed is in the order of changes, which is random in the store and in the mirror's indexes. So a long stretch of
+//! it is listed first, and its people are read in the order of their ids. Neighbours then share their pages.
 
 use std::collections::VecDeque;
 
@@ -6,7 +9,7 @@ use allod_core::failure::Failure;
 use allod_daemon::Node;
 use allod_protocol::{
     model::id::RelationshipId,
-    sharing::feed::{Cursor, PAGE_MAX, ReadFeed},
+    sharing::feed::{Cursor, ListMoved},
     step::command::{ReadPeople, Usage},
 };
 
@@ -14,12 +17,17 @@ use super::rows::Person;
 
 /// A batch ends with the person who takes it beyond this size.
 const BATCH_BYTES: usize = 2 << 20;
+const BATCH_PEOPLE: usize = 1_000;
+/// The places of the feed that one step lists, and the most of one stretch, which then takes 2 MB. Nothing of a
+/// stretch is confirmed before its end.
+const LISTED_AT_ONCE: usize = 5_000;
+const STRETCH_MAX: usize = 125_000;
 
 /// People who are written together.
 #[derive(Default)]
 pub(super) struct Batch {
     pub(super) people: Vec<Person>,
-    /// The place in the feed that is reached with them. A batch that ends within a page has none.
+    /// The place in the feed that is reached with them. A batch that ends within a stretch has none.
     pub(super) cursor: Option<Cursor>,
     /// Whether that place was the end of the feed.
     pub(super) is_last: bool,
@@ -42,19 +50,31 @@ impl<'a> Reader<'a> {
     /// The next people who changed, each with what they lend now. At the end of the feed the batch is empty.
     pub(super) async fn next(&mut self) -> Result<Batch, Failure> {
         if self.unread.is_empty() {
-            let page = self.node.engine.output(ReadFeed { after: Some(self.cursor), limit: PAGE_MAX }).await?;
-            (self.cursor, self.is_last) = (page.cursor, page.people.len() < PAGE_MAX);
-            self.unread.extend(page.people.into_iter().map(|(person, _)| person));
+            self.list_stretch().await?;
         }
         let (mut people, mut size_bytes) = (Vec::new(), 0);
-        while !self.unread.is_empty() && size_bytes < BATCH_BYTES {
-            let some = read(self.node, self.unread.iter().copied().collect()).await?;
+        while !self.unread.is_empty() && size_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
+            let some = read(self.node, self.unread.iter().take(BATCH_PEOPLE - people.len()).copied().collect()).await?;
             self.unread.drain(..some.len());
             size_bytes += some.iter().map(Person::size_bytes).sum::<usize>();
             people.extend(some);
         }
         let is_whole = self.unread.is_empty();
         Ok(Batch { people, cursor: is_whole.then_some(self.cursor), is_last: is_whole && self.is_last })
+    }
+
+    async fn list_stretch(&mut self) -> Result<(), Failure> {
+        let (mut people, mut after, mut is_last) = (Vec::new(), self.cursor, false);
+        while !is_last && people.len() < STRETCH_MAX {
+            let (more, cursor) = self.node.engine.output(ListMoved { after, limit: LISTED_AT_ONCE }).await?;
+            (after, is_last) = (cursor, more.len() < LISTED_AT_ONCE);
+            people.extend(more);
+        }
+        people.sort_unstable();
+        // Somebody may have moved on between two steps.
+        people.dedup();
+        (self.unread, self.cursor, self.is_last) = (people.into(), after, is_last);
+        Ok(())
     }
 }
 

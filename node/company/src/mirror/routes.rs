@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use allod_api::{Items, ListSystems, MirrorJson, MirrorRemovedJson, RemoveMirror, SetMirror, ShowMirror, SystemJson};
+use allod_api::{
+    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror, SystemJson,
+};
 use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
@@ -32,6 +34,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
         Some(fault) => Check::bad("mirror", "mirror-down")
             .text("fault", fault)
             .text("sqlstate", status.sqlstate.unwrap_or_default()),
+        _ if status.state == MirrorState::Unreviewed => Check::bad("mirror", "mirror-state-unreviewed"),
         _ if status.locked > 0 => Check::bad("mirror", "mirror-locked").number("count", status.locked),
         _ => Check::ok("mirror", "mirror-answers"),
     })

@@ -66,7 +66,10 @@ impl Person {
 
 impl From<PersonView> for Person {
     fn from(view: PersonView) -> Self {
-        let loans = view.loans.into_iter().map(|loan| {
+        // The view `paused` knows a paused loan by this time, and the other views hide it.
+        let paused_at = view.is_paused.then_some(Timestamp::from_millis(0));
+        let loans = if view.is_paused { view.withheld } else { view.loans };
+        let loans = loans.into_iter().map(|loan| {
             let records = loan.records.into_iter().map(|(path, fields)| {
                 let fields = fields.into_iter().map(|(name, value)| (name.into(), without_nul(to_json(&value))));
                 let fields = Json::Object(fields.collect()).to_string();
@@ -76,7 +79,7 @@ impl From<PersonView> for Person {
                 grant: loan.grant,
                 purpose: text(loan.purpose.to_string()),
                 ends: loan.ends.map(time),
-                readable_until: time(loan.readable_until.unwrap_or(Timestamp::NEVER)),
+                readable_until: time(paused_at.or(loan.readable_until).unwrap_or(Timestamp::NEVER)),
                 records: records.collect(),
             }
         });

@@ -35,10 +35,13 @@ const READABLE: &str = "
     FROM allod.lent l JOIN allod.held h ON h.person = l.person AND h.grant_id = l.grant_id
     WHERE h.readable_until > now() AND (h.ends IS NULL OR h.ends > now())";
 
+/// The loans whose values a restore keeps away for now. They have no rows in `lent`.
+const PAUSED: &str = "SELECT customer, purpose, ends, person, grant_id FROM allod.held WHERE readable_until = 'epoch'";
+
 /// Each table, index and view with the statements that create it, in the order in which they depend on each other.
 pub(super) fn parts() -> Vec<(String, String)> {
     let mut parts = Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
-    parts.push(view("readable", "", READABLE));
+    parts.extend([view("readable", "", READABLE), view("paused", "", PAUSED)]);
     let is_newest = |schema: &&Schema| Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version);
     for schema in Schema::all().iter().filter(is_newest) {
         let mut columns = schema.fields.iter().map(|field| {

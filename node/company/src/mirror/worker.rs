@@ -67,6 +67,13 @@ pub(super) struct Health {
 }
 
 impl Health {
+    /// Notes an attempt that succeeded.
+    fn works(&self) {
+        if self.fault.send_replace(None).is_some() {
+            tracing::info!("the mirror is up again");
+        }
+    }
+
     /// Forgets all that was known of a database, because the settings have changed.
     pub(super) fn forget(&self) {
         self.fault.send_replace(None);
@@ -78,6 +85,8 @@ impl Health {
 enum Stop {
     Engine(Failure),
     Database(Fault),
+    /// The home was restored, and its owner has not said yet that it takes the database over.
+    Unreviewed,
 }
 
 impl From<Failure> for Stop {
@@ -106,6 +115,7 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
                 Ok(()) if node.shard.is_none() => return,
                 Ok(()) => {}
                 Err(_) if node.shard.as_ref().is_some_and(|shard| !shard.holds_lease()) => sleep(RETRY).await,
+                Err(Stop::Unreviewed) => sleep(RETRY).await,
                 // Unlocking wakes the feed. Until then the worker holds neither a connection nor the URL.
                 Err(Stop::Engine(failure)) if failure.code == Code::Locked => drop(feed.changed().await),
                 Err(Stop::Engine(failure)) => {
@@ -220,6 +230,9 @@ impl<'a> Writer<'a> {
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
         let mirror = node.engine.output(ReadMirror).await?;
         let Some(url) = &mirror.url else { return Ok(None) };
+        if mirror.is_unreviewed {
+            return Err(Stop::Unreviewed);
+        }
         let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node, node).await?;
         let (mut found, mut sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
         // All that a former writer committed beyond the confirmed cursor is written again from there.
@@ -235,6 +248,10 @@ impl<'a> Writer<'a> {
         let cuts = LogLimiter::default();
         if let Some(known) = mirror.progress.filter(|known| (known.fence..=known.fence.max(sent)).contains(&found)) {
             health.sent.fetch_max(found, Ordering::Relaxed);
+            // Revocations must reach the mirror even if its user may no longer create anything.
+            if let Err(fault) = database.add_views().await {
+                tracing::warn!(sqlstate = fault.sqlstate(), "the mirror lacks a view, which could not be created");
+            }
             let progress = Progress { fence: found, ..known };
             return Ok(Some(Self { node, health, database, progress, except: mirror.except.into(), cuts }));
         }
@@ -247,7 +264,7 @@ impl<'a> Writer<'a> {
         let fence = found.max(sent).max(clock).saturating_add(1);
         health.sent.store(fence, Ordering::Relaxed);
         database.take_over(fence).await?;
-        health.fault.send_replace(None);
+        health.works();
         let progress = Progress { fence, cursor, is_filled: false };
         let mut writer = Self { node, health, database, progress, except: VecDeque::new(), cuts };
         writer.sweep().await?;
@@ -276,7 +293,7 @@ impl<'a> Writer<'a> {
         self.progress.cursor = batch.cursor.unwrap_or(self.progress.cursor);
         self.progress.is_filled |= batch.is_last;
         self.confirm().await?;
-        self.health.fault.send_replace(None);
+        self.health.works();
         Ok(())
     }
 

@@ -316,7 +316,8 @@ impl OpenWish {
 /// Wishes with their customers and our quotes.
 pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>, Failure> {
     let quotes = api.output(QuotesFor(open.iter().map(|open| open.id).collect())).await?;
-    let roster = roster::current(api).await?;
+    let named = Vec::from_iter(open.iter().filter_map(|open| Some(open.of_customer.as_ref()?.person)));
+    let roster = roster::knowing(api, named).await?;
     let describe = |(open, quotes): (OpenWish, Vec<_>)| {
         let mut json = open.as_posted();
         let left = if let Some(wish) = open.of_customer {

@@ -119,7 +119,8 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
     only_companies(api)?;
     let view = api.output(Show(beginning.to_owned())).await?;
     let followers = if view.wish.is_none() { api.output(CountFollowers).await? } else { Followers::default() };
-    let (closed, roster) = (intents::is_closed(api, &view).await?, roster::current(api).await?);
+    let closed = intents::is_closed(api, &view).await?;
+    let roster = roster::knowing(api, choosers(std::slice::from_ref(&view))).await?;
     Ok(OwnOfferJson { closed, ..describe(api, view, &followers, &roster, reader) })
 }
 
@@ -127,7 +128,7 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
 pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
     only_companies(api)?;
     let (listing, followers) = (api.output(List(page)).await?, api.output(CountFollowers).await?);
-    let roster = roster::current(api).await?;
+    let roster = roster::knowing(api, choosers(&listing.items)).await?;
     let mut items = Vec::new();
     for view in listing.items {
         let closed = intents::is_closed(api, &view).await?;
@@ -141,7 +142,7 @@ pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     let (unanswered, on_boards) = intents::counts(api).await?;
     let (standing, followers) = (api.output(Standing).await?, api.output(CountFollowers).await?);
     let (markets, domain) = (api.output(Markets::List).await?, api.output(Ours::Show).await?);
-    let roster = roster::current(api).await?;
+    let roster = roster::knowing(api, choosers(&standing)).await?;
     Ok(SellingJson {
         standing: standing.into_iter().map(|view| describe(api, view, &followers, &roster, Reader::Owner)).collect(),
         followers: followers.all,
@@ -150,6 +151,11 @@ pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
         unanswered,
         on_boards,
     })
+}
+
+/// The customers who have chosen one of these offers.
+fn choosers(offers: &[OwnView]) -> Vec<allod_protocol::model::id::RelationshipId> {
+    offers.iter().flat_map(|offer| &offer.chosen_by).map(|by| by.person).collect()
 }
 
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its withdrawal.

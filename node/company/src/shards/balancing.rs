@@ -6,18 +6,21 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_app::server::Api;
-use allod_core::system::locked;
+use allod_app::server::{Api, Reply, internal};
+use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
-use allod_protocol::step::command;
+use allod_protocol::{
+    sharing::calls::{Find, Found, KeepAnswer},
+    step::command,
+};
 use axum::{http::StatusCode, response::Response};
 use tokio::time::sleep;
 
 use super::{
     HasShards,
-    call::{Call, PATIENCE, within},
+    call::{Call, Outcome, PATIENCE, within},
 };
-use crate::gateway_errors::refusal;
+use crate::{gateway_errors::refusal, idempotency_key};
 
 /// The pause between two counts of the customers.
 const COUNT_PAUSE: Duration = Duration::from_secs(1);
@@ -43,6 +46,27 @@ pub(super) async fn invite(call: &Call) -> Response {
         Some(away) => away,
         None => call.at(call.shards.own()).await,
     }
+}
+
+/// The same at the first shard, for a call that may be repeated. It notes its choice before it asks that shard, and
+/// never asks another.
+pub(super) async fn invite_once(call: &Call) -> Outcome {
+    call.api.node().lease.confirm()?;
+    let shard = within(PATIENCE, call.shards.own(), chosen_once(call)).await??;
+    Ok(Call { is_part: true, ..call.clone() }.at(shard).await)
+}
+
+async fn chosen_once(call: &Call) -> Reply<u8> {
+    let (api, claim) = (&call.api, idempotency_key::claim(&call.head)?);
+    let noted = idempotency_key::of_shard(claim);
+    let shard = match api.output(Find(noted)).await? {
+        Found::Done { answer: Some(shard), .. } => shard,
+        Found::Full => return Err(NodeRefusal::TooManyCalls {}.into()),
+        // This shard knows the name from another call, or from before the move into PostgreSQL.
+        _ if api.output(Find(claim)).await? != Found::New => return Ok(0),
+        _ => api.output(KeepAnswer(noted, by_emptiness(call).first().unwrap_or(&0).to_string())).await?,
+    };
+    shard.parse().map_err(|_| internal("shards"))
 }
 
 fn by_emptiness(call: &Call) -> Vec<u8> {

@@ -22,9 +22,12 @@ use serde::de::DeserializeOwned;
 use tokio::time::timeout;
 
 use super::{Away, Shards};
-use crate::gateway_errors::{refusal, rewritten};
+use crate::{
+    gateway_errors::{refusal, rewritten},
+    idempotency_key,
+};
 
-/// The header of a request for one shard's part of an answer about selling. The shard that gets it asks no other.
+/// The header of a request for one shard's part of an answer. The shard that gets it asks no other.
 pub const ALONE: &str = "allod-alone";
 /// How long one shard may hold up an answer of the gateway that can do without it.
 pub const PATIENCE: Duration = Duration::from_secs(15);
@@ -105,8 +108,8 @@ impl Call {
         self.handler.clone().run(Request::from_parts(self.head.clone(), Body::empty())).await
     }
 
-    /// The response of a shard's writer. Of the headers, it gets a program's key, or else an employee's login and
-    /// those that describe the body.
+    /// The response of a shard's writer. Of the headers, it gets a program's key and `Idempotency-Key`, or else an
+    /// employee's login and those that describe the body.
     pub async fn pass_to(&self, shard: u8) -> Result<Response, Failure> {
         let body = self.head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
         let mut request = Request::new(Body::from(body));
@@ -117,6 +120,9 @@ impl Call {
         }
         if self.port == Port::Gateway {
             headers.extend(given.get(AUTHORIZATION).map(|key| (AUTHORIZATION, key.clone())));
+            for key in given.get_all(idempotency_key::HEADER) {
+                headers.append(idempotency_key::HEADER, key.clone());
+            }
             return self.shards.send(shard, request).await;
         }
         let kept = given.iter().filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);

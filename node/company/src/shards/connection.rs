@@ -2,6 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
+use allod_core::computer::tls::Stream;
 use allod_crypto::sha256;
 use axum::body::Body;
 use hyper::client::conn::http1;
@@ -12,11 +13,7 @@ use rustls::{
     crypto::{WebPkiSupportedAlgorithms, aws_lc_rs, verify_tls12_signature, verify_tls13_signature},
     pki_types::{CertificateDer, ServerName, UnixTime},
 };
-use tokio::{
-    io::{AsyncRead, AsyncWrite},
-    net::TcpStream,
-    time::timeout,
-};
+use tokio::{net::TcpStream, time::timeout};
 use tokio_rustls::TlsConnector;
 
 use super::Away;
@@ -25,11 +22,6 @@ use super::Away;
 const CONNECT_DEADLINE: Duration = Duration::from_secs(3);
 
 pub(super) type Sender = http1::SendRequest<Body>;
-
-/// A connection, with or without TLS.
-pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
-
-impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
 
 /// Where one process serves a shard.
 #[derive(Clone, PartialEq, Eq)]

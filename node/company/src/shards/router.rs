@@ -9,7 +9,10 @@
 
 use std::sync::Arc;
 
-use allod_api::{Route, Routing};
+use allod_api::{
+    Route, Routing,
+    SellingSubject::{NewOffer, Offer},
+};
 use allod_app::{
     server::{Api, FromShard, Routes, bad_parameter, internal},
     shards::{CompanyWide, ShardClients},
@@ -34,6 +37,7 @@ use super::{
     call::{ALONE, Call, Outcome},
     feed, holder, listing, selling,
 };
+use crate::idempotency_key;
 
 struct ShardRouter {
     api: Api,
@@ -98,7 +102,14 @@ impl ShardRouter {
 
 async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
     let (own, is_passed_on) = (call.shards.own(), call.head.extensions.get::<FromShard>().is_some());
+    // Any shard could make these changes, so all repetitions of one have to meet at the first.
+    let is_for_any = matches!(routing, Routing::Emptiest | Routing::Own | Routing::Selling(NewOffer | Offer));
+    let is_for_first = is_for_any && idempotency_key::is_given(&call.head);
     match routing {
+        _ if is_for_first && !is_passed_on && !call.shards.is_here(0) => return Ok(call.at_writer(0).await),
+        Routing::Emptiest if is_for_first && own == 0 && !call.head.headers.contains_key(ALONE) => {
+            return balancing::invite_once(call).await;
+        }
         _ if is_passed_on => {}
         Routing::Customer | Routing::Pairing => {
             if let Some(id) = holder::id_in(call, routing).await {
@@ -113,7 +124,7 @@ async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
         Routing::Own | Routing::Node | Routing::Selling(_) => {}
     }
     // The rest is the same on all shards, or the shard that gets it asks the others.
-    Ok(if is_passed_on || call.shards.is_here(own) {
+    Ok(if is_passed_on || is_for_first || call.shards.is_here(own) {
         call.under_lease(here(call, routing)).await
     } else {
         call.at_writer(call.shards.up().first().copied().unwrap_or(own)).await

@@ -233,6 +233,7 @@ async fn close_staff_page(api: Api, _: CloseStaffPage) -> Reply<StaffPageJson> {
 
 async fn serve(listener: Listener, screens: Router, api: Api) {
     let (limits, mut connections) = (ConnectionLimits::default(), JoinSet::new());
+    connections.spawn(listener.keep_reloading(&api, "employees", |_| ()));
     loop {
         match listener.accept().await {
             Ok(accepted) if is_nearby(accepted.from) => {

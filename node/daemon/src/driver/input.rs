@@ -94,7 +94,7 @@ impl Running {
                 self.stir();
                 return input;
             }
-            if self.counted == Counted::SoFar {
+            if self.counted == Counted::SoFar || !self.snapshots.is_empty() {
                 return Input::Idle;
             }
             let look_in = if self.driver.room.is_short() { ROOM_LOOKED_AT } else { SLEEP_MAX };

@@ -1,6 +1,7 @@
-//! Makes a backup between two steps, so that its rows, vault and counts are from the same moment.
+//! Begins a backup between two steps, so that its rows, vault and counts are from the same moment, and writes a part of
+//! it after each batch.
 
-use std::fs::File;
+use std::{fs::File, time::Duration};
 
 use allod_core::{
     backup::About,
@@ -8,7 +9,7 @@ use allod_core::{
 };
 use allod_home::{
     backup,
-    backup::{BackupFile, WriteError},
+    backup::{BackupFile, Making, WriteError},
     config::Settings,
 };
 use allod_protocol::{
@@ -20,19 +21,67 @@ use allod_protocol::{
 };
 use tokio::sync::oneshot;
 
-use super::{Driver, Running, ThreadExit};
+use super::{BATCH_WITHIN, Running, ThreadExit, tell};
+use crate::handle::Reply;
+
+/// A backup is given up as busy once so much of what it has yet to copy was changed. Otherwise it would have to fill
+/// the memory, or to keep revocations waiting.
+const ASIDE_MAX_BYTES: usize = 64 << 20;
+
+/// A backup that is under way, and who waits for it.
+pub(super) struct Snapshot {
+    pub(super) making: Making,
+    pub(super) told: Reply<BackupFile>,
+}
 
 impl Running {
-    /// Writes the backup. A file error goes to the caller, and a store error ends the thread.
+    /// Begins a backup. A file error goes to the caller, and a store error ends the thread.
     pub(super) fn backup(
         &mut self,
         file: File,
         settings: &Settings,
-    ) -> Result<Result<BackupFile, Failure>, ThreadExit> {
+        told: Reply<BackupFile>,
+    ) -> Result<(), ThreadExit> {
+        match self.begin_backup(file, settings) {
+            Ok(Ok(making)) => self.snapshots.push(Snapshot { making, told }),
+            Ok(Err(failure)) => drop(told.send(Err(failure))),
+            Err(ended) => return tell(told, Err(ended)),
+        }
+        Ok(())
+    }
+
+    /// Goes on with the backups for as long as the batch before has taken, so that they also end under load.
+    pub(super) fn back_up_on(&mut self, batch_began: Duration) -> Result<(), ThreadExit> {
+        let now = self.driver.clock.now().running;
+        let until = now + (now - batch_began).min(BATCH_WITHIN);
+        for Snapshot { mut making, told } in std::mem::take(&mut self.snapshots) {
+            if told.is_closed() || making.aside_bytes() > ASIDE_MAX_BYTES {
+                let _ = told.send(Err(Refusal::Busy {}.into()));
+                continue;
+            }
+            let mut is_whole = making.copy_piece(&*self.driver.store);
+            while matches!(is_whole, Ok(false)) && self.driver.clock.now().running < until {
+                is_whole = making.copy_piece(&*self.driver.store);
+            }
+            let made = match is_whole {
+                Ok(false) => {
+                    self.snapshots.push(Snapshot { making, told });
+                    continue;
+                }
+                Ok(true) => making.end(),
+                Err(WriteError::File(error)) => Err(error),
+                Err(WriteError::Store(fault)) => return tell(told, Err(ThreadExit::Store(fault))),
+            };
+            let _ = told.send(made.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)));
+        }
+        Ok(())
+    }
+
+    fn begin_backup(&mut self, file: File, settings: &Settings) -> Result<Result<Making, Failure>, ThreadExit> {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(command::Status {}.erase(), told) {
             self.step_alone(event)?;
-            // A large company is counted in several steps.
+            // The caller has waited for the first count, but the node may have been unlocked anew since.
             while answer.is_empty() {
                 self.step_alone(Event::Tick)?;
             }
@@ -45,13 +94,9 @@ impl Running {
             }
         };
         let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
-        let Driver { store, clock, rng, .. } = &mut self.driver;
-        let (at, records, peers) = (clock.now().wall, counts.records, counts.peers_paired);
+        let (at, records, peers) = (self.driver.clock.now().wall, counts.records, counts.peers_paired);
         let about = About { at, records, peers, ..backup::about(settings) };
-        match backup::make(file, about, &**store, machine.vault(), &mut **rng) {
-            Ok(made) => Ok(Ok(made)),
-            Err(WriteError::Store(fault)) => Err(ThreadExit::Store(fault)),
-            Err(WriteError::File(error)) => Ok(Err(backup::no_file(self.driver.vault_file.home(), &error))),
-        }
+        let begun = Making::begin(file, about, machine.vault());
+        Ok(begun.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)))
     }
 }

@@ -1,5 +1,6 @@
 //! Tests of the driver, with a scripted engine and a store that can fail.
 
+mod backups;
 mod keys;
 
 use std::{
@@ -47,6 +48,8 @@ struct Watched {
     pieces: Arc<Mutex<VecDeque<Result<Counted, StoreFault>>>>,
     /// The stack address at which the last check left a pattern.
     left_at: Arc<AtomicUsize>,
+    /// For each scan, how many commits there were before it.
+    scans: Arc<Mutex<Vec<usize>>>,
 }
 
 const LEFT: u8 = 0xa7;
@@ -66,6 +69,7 @@ impl View for Watched {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+        self.scans.lock().unwrap().push(self.commits.load(Ordering::SeqCst));
         self.inner.lock().unwrap().scan(prefix, after, limit)
     }
 }

@@ -8,7 +8,16 @@ use std::{path::Path, sync::Arc, thread, time::Instant};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_core::restore::step_by_step;
 use allod_platform::{home::Home, rng};
-use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
+use allod_protocol::{
+    operations::{restore as incarnation, review::Approve},
+    sharing::systems::MIRROR,
+    step::{
+        command::NodeKind,
+        store::Store,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
 use allod_store::postgres::{Database, Pace, PostgresStore, Shard, ShardRow, State};
 
 use super::{confirm_own, open, open_vault, seizing};
@@ -70,9 +79,18 @@ impl Unserved {
         seizing::prepare(shard, is_back, |vault| {
             let (vault, now, rng) = (open_vault(vault)?, Clock::start().now(), &mut rng());
             let mut store = PostgresStore::new(Arc::clone(shard));
-            Ok(step_by_step(&mut store, |view, after| {
+            step_by_step(&mut store, |view, after| {
                 incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
-            })?)
+            })?;
+            // The mirror may have gone back with this database, and must drop what was taken back without a review.
+            // The approval is refused if there is no mirror.
+            let mut tx = Tx::new(&store, &vault, rng, now);
+            if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
+                return Err(fault.into());
+            }
+            let (writes, _) = tx.finish();
+            store.commit(&writes)?;
+            Ok(())
         })?;
         Ok(others.into_iter().filter(|row| is_back(row) || !self.is_noticed()).map(|row| row.shard).collect())
     }

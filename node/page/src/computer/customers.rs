@@ -17,7 +17,7 @@ use axum::{http::StatusCode, response::IntoResponse};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 
-use self::news::{deeds, gone_button, why_to_delete};
+use self::news::{deeds, gone_button, still_reading, why_to_delete};
 use crate::{
     computer::places::for_a_company,
     framework::{
@@ -46,7 +46,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     }
     let request =
         ListCustomers::new().search(search).purpose(purpose).limit(LINES).after(context.skipped().to_string());
-    let table = context.call_or_back(request, "/customers").await?;
+    let table = context.call_or_back(request.so_far(true), "/customers").await?;
     let count = table.found;
     let title = match (search, purpose) {
         (Some(words), _) => msg!("customers-found", count, words),
@@ -54,10 +54,13 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         (None, None) => msg!("customers-title", count),
     };
     let title = context.counted(count, title);
-    let is_empty = count == 0 && search.is_none() && purpose.is_none() && context.is_complete();
+    let is_empty = count == 0 && search.is_none() && purpose.is_none() && context.is_complete() && !table.partial;
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         // Each showing of values is counted, so such a screen does not refresh by itself.
-        div.top data-still[purpose.is_some()] { h1 { (title) } (company_places("/customers")) }
+        div.top data-still[purpose.is_some()] {
+            @if table.partial { (still_reading(&context, "starting-table")) } @else { h1 { (title) } }
+            (company_places("/customers"))
+        }
         @if is_empty {
             (lead_line("customers-none-how"))
             div.actions {
@@ -67,7 +70,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         } @else {
             (search_form(&table.purposes, search, purpose))
         }
-        @if count == 0 && search.is_some() {
+        @if count == 0 && search.is_some() && !table.partial {
             (paragraph(if purpose.is_some() { "customers-whole-words" } else { "customers-name-a-purpose" }))
         }
         @if !table.items.is_empty() {
@@ -84,7 +87,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         (context.pager(count))
-        @if count > table.unconnected { (download_form(&context, &table, search, purpose)) }
+        @if count > table.unconnected && !table.partial { (download_form(&context, &table, search, purpose)) }
         @if !is_empty { (link_line("/import", "customers-way-list")) }
     })
 }
@@ -269,7 +272,7 @@ async fn gone(context: PageContext, id: String) -> PageResult {
 }
 
 async fn activity(context: PageContext) -> PageResult {
-    let news = context.call(ShowCustomerNews::new()).await?;
+    let news = context.call(ShowCustomerNews::new().so_far(true)).await?;
     context.screen(Tab::Today, "customers-deeds").show(html! {
         (back("/", "page-place-today"))
         (heading("customers-deeds", "customers-deeds-kept"))

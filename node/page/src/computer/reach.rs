@@ -106,6 +106,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
                 (lead_line("reach-first-why"))
             }
             (ways)
+            (soft("restore-key-setup"))
             (link_line("/", "reach-first-later"))
         };
         return Ok(bare(StatusCode::OK, "reach-first-title", &content));

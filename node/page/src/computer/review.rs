@@ -1,14 +1,20 @@
 //! The screen of the review after a restore, and its news.
 
-use allod_api::{ApproveReview, RemoveCode, RemoveKey, RemoveLogin, Request, ShowReview};
+use allod_api::{
+    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ShowDomain, ShowReview,
+};
 use allod_client::ClientError;
 use allod_messages::Message;
-use allod_protocol::{operations::review::SYSTEMS, sharing::api_keys::KeyId};
+use allod_protocol::{
+    operations::review::{ALL, GIFTS, SYSTEMS},
+    sharing::{api_keys::KeyId, systems::MIRROR},
+};
 use maud::{Markup, html};
 
 use crate::framework::{FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, parts::*};
 
 const HERE: &str = "/review";
+const SITE: &str = "/shop/domain";
 
 pub fn routes() -> Routes {
     Routes::new().get_post(HERE, show, approve)
@@ -16,12 +22,66 @@ pub fn routes() -> Routes {
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let waiting = reader.call(ShowReview::new()).await?;
-    let item = || Item::new(Rank::Overdue, "review-title", HERE, "review-why").lasting();
-    Ok(Vec::from_iter((!waiting.is_empty()).then(item)))
+    let mut items = Vec::new();
+    if !waiting.is_empty() {
+        items.push(Item::new(Rank::Overdue, "review-title", HERE, "review-why").lasting());
+    }
+    let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else { return Ok(items) };
+    let key = NewKey::of(reader).await?;
+    if key == NewKey::Unpublished {
+        items.push(Item::new(Rank::Overdue, "review-publish", SITE, "review-publish-why").lasting());
+    }
+    // Some customers never come back, so the owner can hide this until the next restore.
+    let count = Item::new(Rank::Waits, count_of(&customers), HERE, key.outlook());
+    items.push(count.cause(customers.restored.0.as_millis()));
+    Ok(items)
+}
+
+/// Where the key stands that ends the customers' pause.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NewKey {
+    /// The company has no web site, or the restore is long past.
+    Absent,
+    Unpublished,
+    Published,
+}
+
+impl NewKey {
+    async fn of(reader: &Reader) -> Result<Self, ClientError> {
+        let key = match reader.call(ShowDomain::new().unchecked(true)).await {
+            Err(ClientError::Answered(error)) if error.id == "domain-none" => None,
+            other => other?.restore,
+        };
+        Ok(key.map_or(Self::Absent, |key| if key.is_published { Self::Published } else { Self::Unpublished }))
+    }
+
+    /// When the other customers will be back.
+    fn outlook(self) -> &'static str {
+        if self == Self::Published { "review-back-soon" } else { "review-back-later" }
+    }
+}
+
+fn count_of(customers: &CustomersBackJson) -> Message {
+    msg!("review-page-back", back = customers.back, count = customers.back + customers.away)
+}
+
+/// How many customers are back, and what brings back the others.
+fn progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
+    html! {
+        section.part {
+            h2 { (count_of(customers)) }
+            @if customers.away > 0 {
+                (paragraph(key.outlook()))
+                @if key == NewKey::Unpublished { (link_line(SITE, "review-publish")) }
+                (aside("review-back-by-hand"))
+            }
+        }
+    }
 }
 
 async fn show(context: PageContext) -> PageResult {
     let waiting = context.call(ShowReview::new()).await?;
+    let key = NewKey::of(&Reader::of(&context)).await.map_err(|error| context.trouble(&error))?;
     let row = |title: Message, line: Message, id: &str| {
         html! {
             li { div.part {
@@ -30,7 +90,9 @@ async fn show(context: PageContext) -> PageResult {
                 (context.actions_form(HERE, html! {
                     @let action = if id == SYSTEMS { "review-page-complete" } else { "review-page-turn-on" };
                     (value_button("id", id, action))
-                    @if id != SYSTEMS { button.plain name="remove" value=(id) { (say("review-page-remove")) } }
+                    @if ![SYSTEMS, MIRROR, GIFTS].contains(&id) {
+                        button.plain name="remove" value=(id) { (say("review-page-remove")) }
+                    }
                 }))
             } }
         }
@@ -65,8 +127,15 @@ async fn show(context: PageContext) -> PageResult {
                     @let title = msg!("review-page-code", made = locale().moment(code.made.0));
                     (row(title, "review-page-code-how".into(), &code.code))
                 }
+                @if waiting.mirror { (row("review-page-mirror".into(), "review-page-mirror-how".into(), MIRROR)) }
+                @if waiting.gifts { (row("review-page-gifts".into(), "review-page-gifts-how".into(), GIFTS)) }
+            }
+            div.part {
+                (paragraph("review-page-all-how"))
+                (context.actions_form(HERE, value_button("id", ALL, "review-page-all")))
             }
         }
+        @if let Some(customers) = &waiting.customers { (progress(customers, key)) }
     })
 }
 

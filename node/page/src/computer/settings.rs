@@ -21,6 +21,7 @@ pub fn sections(context: &PageContext) -> Markup {
                 ul.ledger {
                     li { h3 { (link_to("/staff", "staff-title")) } (paragraph("staff-setting-how")) }
                     li { h3 { (link_to("/audit", "audit-title")) } (paragraph("audit-lead")) }
+                    li { h3 { (link_to("/systems", "systems-title")) } (paragraph("systems-lead")) }
                     @for name in ["terms", "recipients", "domain", "leak"] {
                         li {
                             h3 { a href={ "/shop/" (name) } { (say(format!("page-settings-firm-{name}"))) } }

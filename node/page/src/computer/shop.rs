@@ -17,7 +17,7 @@ const DEEDS_SHOWN: usize = 10;
 pub async fn today(context: &PageContext) -> PageResult {
     let reader = Reader::of(context);
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let known = context.call(ShowCustomerNews::new()).await?;
+    let known = context.call(ShowCustomerNews::new().so_far(true)).await?;
     let waiting = futures::try_join!(
         news::items(&reader, &known),
         collect::news(&reader),
@@ -42,7 +42,7 @@ pub async fn today(context: &PageContext) -> PageResult {
     let agenda = Agenda::of(&reader, items).await;
     let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
-    let is_new = is_new && agenda.is_empty() && context.is_complete();
+    let is_new = is_new && agenda.is_empty() && context.is_complete() && !known.partial;
     context.screen(Tab::Today, "page-place-today").show(html! {
         div.top {
             @if is_new {
@@ -51,7 +51,11 @@ pub async fn today(context: &PageContext) -> PageResult {
                 (lead_line("customers-welcome-lead"))
             } @else {
                 p.soft { (bdi(&status.name)) " · " (locale().today()) }
-                h1 { (context.counted(count, msg!("customers-today", count))) }
+                @if known.partial {
+                    (news::still_reading(context, "starting-today"))
+                } @else {
+                    h1 { (context.counted(count, msg!("customers-today", count))) }
+                }
             }
         }
         (super::reach::on_today(context, &status))
@@ -66,7 +70,7 @@ pub async fn today(context: &PageContext) -> PageResult {
                 div.stack {
                     @for (shard, peer) in &doubted { (leading_to(*shard, &peers::notes(context, peer))) }
                     (agenda.render(context))
-                    @if known.requests > known.due.len() {
+                    @if known.requests > known.due.len() && !known.partial {
                         (link_line("/requests", msg!("customers-requests-all", count = known.requests)))
                     }
                     @if let Some(selling) = &selling { (selling) }
@@ -81,7 +85,9 @@ pub async fn today(context: &PageContext) -> PageResult {
                 }
                 aside.part aria-labelledby="now" {
                     h2 #now { (say("page-place-customers")) }
-                    p { (msg!("customers-counts", count = known.connected, lending = known.lending)) }
+                    @if !known.partial {
+                        p { (msg!("customers-counts", count = known.connected, lending = known.lending)) }
+                    }
                     (link_line("/customers", "customers-see"))
                     (link_line("/code", "page-place-code"))
                 }

@@ -78,8 +78,7 @@ impl PageContext {
             None => Overview::read(self).await?,
         };
         if overview.asks_revision != Some(changes.asks) {
-            let asks = self.all(ListAsks::new().direction(AskWay::In).open(true)).await?;
-            overview.asks = asks.into_iter().filter(|ask| ask.state == AskState::Open).collect();
+            overview.asks = self.read_open_asks().await?;
             overview.asks_revision = Some(changes.asks);
         }
         // Nothing can be lent in a relationship that has ended.
@@ -89,6 +88,16 @@ impl PageContext {
         }
         overview.revision = changes.revision;
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
+    }
+
+    /// The asks that wait for an answer. A company has too many relationships for an overview.
+    pub async fn open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
+        if self.is_company() { self.read_open_asks().await } else { Ok(Arc::clone(&self.overview().await?.asks)) }
+    }
+
+    async fn read_open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
+        let asks = self.all(ListAsks::new().direction(AskWay::In).open(true)).await?;
+        Ok(asks.into_iter().filter(|ask| ask.state == AskState::Open).collect())
     }
 
     /// The newest entries of all logs, or of one company's.
@@ -139,4 +148,5 @@ impl Overview {
 /// Whether a company's doubts belong on the first screen. After our own restore every company pauses, which is no news.
 pub fn is_news(peer: &PeerJson) -> bool {
     peer.doubts.iter().any(|doubt| doubt.id != "doubt-we-are-paused")
+        || peer.unrecognised.is_some() && peer.state != PeerState::Closed
 }

@@ -170,7 +170,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let values = apart_by_age(&lent, &values);
     let (count, here) = (values.len(), company_path(&name));
     let heard = locale().when(&peer.last_seen);
-    let state = standing(&peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
+    let state = standing(&peer)
+        .filter(|_| peer.state != PeerState::Paired || peer.untold.is_none() && peer.unrecognised.is_none());
     context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {

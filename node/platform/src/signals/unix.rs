@@ -21,6 +21,15 @@ impl Signals {
         })
     }
 
+    /// Receives SIGHUP even if it was ignored, and returns whether it was.
+    pub(super) fn hear_hang_up(&mut self) -> io::Result<bool> {
+        let was_ignored = self.hang_up.is_none();
+        if was_ignored {
+            self.hang_up = Some(signal(SignalKind::hangup())?);
+        }
+        Ok(was_ignored)
+    }
+
     pub async fn next(&mut self) -> StopSignal {
         let hung_up = async {
             match &mut self.hang_up {

@@ -15,6 +15,11 @@ impl Signals {
         Ok(Self(ctrl_c()?, ctrl_close()?, ctrl_break()?, ctrl_shutdown()?))
     }
 
+    /// A closed console is never ignored.
+    pub(super) fn hear_hang_up(&mut self) -> io::Result<bool> {
+        Ok(false)
+    }
+
     pub async fn next(&mut self) -> StopSignal {
         tokio::select! {
             _ = self.0.recv() => StopSignal::Interrupt,

@@ -1,11 +1,12 @@
 //! A shard's rows behind the protocol's [`Store`] trait.
 
-use std::{cell::RefCell, ops::Bound, sync::Arc};
+use std::{cell::RefCell, sync::Arc};
 
 use allod_protocol::step::store::{Batch, KEY_MAX_BYTES, Row, Store, StoreFault, View};
 
 use super::{
     cache::{Cache, successor},
+    fetched::{Fetched, Span},
     shard::{Change, Found, Shard},
 };
 
@@ -16,6 +17,8 @@ const PAGE_ROWS: usize = 512;
 /// Most rows that are prefetched under one prefix, and the largest. A stranger decides how much lies there.
 const PREFETCHED_ROWS: u16 = 16;
 const PREFETCHED_VALUE_MAX_BYTES: u16 = 2_048;
+/// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
+const CACHED_PREFIXES_MAX: usize = 32;
 /// It is greater than every key.
 const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 
@@ -26,6 +29,7 @@ const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 pub struct PostgresStore {
     shard: Arc<Shard>,
     cache: RefCell<Cache>,
+    fetched: RefCell<Fetched>,
 }
 
 impl PostgresStore {
@@ -39,11 +43,14 @@ impl PostgresStore {
     }
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
-        Self { shard, cache: RefCell::new(Cache::new(max_bytes)) }
+        Self { shard, cache: RefCell::new(Cache::new(max_bytes)), fetched: RefCell::default() }
     }
 
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
         self.shard.ended().map_or(Ok(()), Err)?;
+        if let Some(rows) = self.fetched.borrow().read(start, end, limit) {
+            return Ok(rows.to_vec());
+        }
         let mut cache = self.cache.borrow_mut();
         if let Some(rows) = cache.read(start, end, limit) {
             return Ok(rows);
@@ -66,7 +73,11 @@ impl View for PostgresStore {
         let (mut start, end, mut rows) = (crate::scan_start(prefix, after), end_of(prefix), Vec::new());
         while rows.len() < limit && start < end {
             let wanted = PAGE_ROWS.min(limit - rows.len());
-            let page = self.page(&start, &end, wanted)?;
+            // A walk through all tables, as for a backup, would push everything else out of the cache.
+            let page = match prefix {
+                [] => self.shard.read(&start, &end, wanted)?.rows,
+                _ => self.page(&start, &end, wanted)?,
+            };
             start = page.get(wanted - 1).map_or_else(|| end.clone(), |(last, _)| successor(last));
             rows.extend(page);
         }
@@ -78,26 +89,35 @@ impl View for PostgresStore {
     }
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
-        let mut cache = self.cache.borrow_mut();
-        let is_unknown = |start: &&[u8]| cache.read(start, &end_of(start), PREFETCHED_ROWS.into()).is_none();
-        let starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice).filter(is_unknown));
+        let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
+        let mut starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice));
+        starts.sort_unstable();
+        starts.dedup_by(|longer, start| longer.starts_with(start));
+        starts.retain(|start| {
+            let (end, limit) = (end_of(start), PREFETCHED_ROWS.into());
+            fetched.read(start, &end, limit).is_none() && cache.read(start, &end, limit).is_none()
+        });
         if starts.is_empty() {
             return Ok(());
         }
         let ends = Vec::from_iter(starts.iter().map(|start| end_of(start)));
         let found = self.shard.read_ranges((&starts, &ends), PREFETCHED_ROWS + 1, PREFETCHED_VALUE_MAX_BYTES)?;
-        for (start, end) in starts.into_iter().zip(&ends) {
-            let (mut rows, mut known_end) = (Vec::new(), end);
-            for (key, value) in found.range::<[u8], _>((Bound::Included(start), Bound::Excluded(&end[..]))) {
-                let Some(value) = value.as_ref().filter(|_| rows.len() < PREFETCHED_ROWS.into()) else {
-                    known_end = key;
-                    break;
-                };
-                rows.push((key.clone(), value.clone()));
+        let (mut found, mut spans) = (found.into_iter().peekable(), Vec::new());
+        for (start, end) in starts.into_iter().zip(ends) {
+            let (mut rows, mut first_unknown) = (Vec::new(), None);
+            while let Some((key, value)) = found.next_if(|(key, _)| *key < end) {
+                match value.filter(|_| first_unknown.is_none() && rows.len() < PREFETCHED_ROWS.into()) {
+                    Some(value) => rows.push((key, value)),
+                    None => first_unknown = first_unknown.or(Some(key)),
+                }
             }
-            if start < &known_end[..] {
-                cache.learn(start, known_end, &rows);
-            }
+            spans.push(Span { start: start.to_vec(), end: first_unknown.unwrap_or(end), rows });
+        }
+        spans.retain(|span| span.start < span.end);
+        if prefixes.len() > CACHED_PREFIXES_MAX {
+            fetched.add(spans);
+        } else {
+            spans.iter().for_each(|span| cache.learn(&span.start, &span.end, &span.rows));
         }
         Ok(())
     }
@@ -107,7 +127,10 @@ impl Store for PostgresStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
         crate::refuse_reserved(batch);
         self.shard.commit(&Change::of(batch))?;
-        batch.writes().for_each(|(key, value)| self.cache.get_mut().write(key, value));
+        for (key, value) in batch.writes() {
+            self.fetched.get_mut().forget(key);
+            self.cache.get_mut().write(key, value);
+        }
         Ok(())
     }
 

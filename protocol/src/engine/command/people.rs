@@ -13,7 +13,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, case::Case, chosen::Chosen, relationship::Relationship},
+    peer::{about, case::Case, chosen::Chosen, incarnation, relationship::Relationship},
     sharing::{
         audit, downloads,
         grant::Kept,
@@ -111,12 +111,17 @@ impl Live {
     ) -> StepResult<PersonView> {
         let (customer, since) = (Chosen::of(tx, id)?.number(), tx.wall());
         let (name, state, loans) = (String::new(), PeerState::Closed, Vec::new());
-        let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false };
+        let (is_paused, withheld) = (false, Vec::new());
+        let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false, is_paused, withheld };
         let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
+        view.is_paused = incarnation::is_paused(tx, &peer)?;
+        if view.is_paused && matches!(usage, Usage::Kept | Usage::Counted { .. }) {
+            view.withheld = loans::withheld(tx, &peer, purposes)?;
+        }
         let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
         let (mut downloaded, mut ends) = (Vec::new(), Vec::new());
         let mut readable = loans::readable(tx, &peer, purposes, heard)?;
-        if let Usage::Passed { to, .. } = usage {
+        if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = loans::for_recipient(tx, readable, to)?;
         }
         for (mut grant, mut loan, current) in readable {
@@ -148,7 +153,7 @@ impl Live {
             }
             view.loans.push(loan);
         }
-        if let Usage::Passed { to, .. } = usage
+        if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage
             && view.loans.iter().all(|loan| loan.records.is_empty())
         {
             return Err(Refusal::RecipientNotNamed { name: to.chars().take(NAME_MAX_BYTES).collect() }.into());
@@ -174,7 +179,7 @@ fn deed_of(tx: &Tx<'_>, usage: &Usage) -> Option<Deed> {
     match usage {
         Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
         Usage::Kept => tx.audit.actor.as_ref().filter(|actor| actor.kind != ActorKind::Computer).map(|_| Deed::Read),
-        Usage::Counted { .. } => Some(Deed::Read),
+        Usage::Counted { .. } | Usage::PassedAgain { .. } => Some(Deed::Read),
         Usage::Passed { .. } => Some(Deed::Passed),
     }
 }

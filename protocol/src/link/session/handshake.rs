@@ -44,6 +44,13 @@ pub struct Hello {
     initiator: SessionInitiator,
 }
 
+impl Hello {
+    /// Whether it uses the restore keys, which date from the pairing and so are in every backup that knows the peer.
+    pub(crate) const fn has_pairings_keys(&self) -> bool {
+        self.generation == RESTORE_GENERATION
+    }
+}
+
 /// `name ‖ responder's route ‖ initiator's route ‖ initiator's role ‖ generation`.
 fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32) -> Vec<u8> {
     let mut bytes = PROTOCOL.to_vec();

@@ -4,7 +4,8 @@
 //!
 //! - While the peer is connected under the current keys, an offer is ignored.
 //! - A very old backup, or one restore too many, waits for our user's approval.
-//! - After an offer is accepted, the peer gets no values for 72 hours, unless our user approves.
+//! - After an offer is accepted, the peer gets no values for 72 hours, unless our user approves or the domain that
+//!   it had proven names the key of this restore ([`restore_key`]).
 //! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
 
 use super::former_keys::{FormerHome, FormerKeys};
@@ -22,7 +23,7 @@ use crate::{
         incarnation::Incarnation,
         log,
         relationship::{Freeze, Relationship},
-        watch_event,
+        restore_key, watch_event,
     },
     step::{
         command::PeerState,
@@ -106,7 +107,8 @@ fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: Waiting
 impl Admitted {
     /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry of the new log is
     /// applied.
-    pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) {
+    pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
+        let follows_another = !self.former.homes.is_empty();
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
         let rival_at = relationship.doubts.rival_at;
         relationship.doubts = Doubts::default();
@@ -125,6 +127,7 @@ impl Admitted {
             rights::note_restore(tx, relationship.id);
         }
         relationship.save(tx);
+        restore_key::expect(tx, relationship, follows_another)
     }
 }
 

@@ -3,6 +3,7 @@
 //! A case that only one side knows either ends or is resent in ordinary entries. A statement can only end things or ask
 //! for what is lent anyway, so it does not have to be trusted.
 
+use super::giving::Turn;
 use crate::{
     dispatch::{capability_entries, cases},
     model::id::GrantId,
@@ -93,7 +94,11 @@ impl EntryHandler for Resumed {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
-        resumed(tx, peer, said.body())
+        resumed(tx, peer, said.body())?;
+        if Turn::of(tx, peer)? == Turn::GoesOn {
+            resume(tx, peer)?;
+        }
+        Ok(())
     }
 
     fn concerns(&self, grant: GrantId) -> bool {

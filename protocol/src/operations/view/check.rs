@@ -31,48 +31,62 @@ impl Task for Verify {
     type Output = VerifiedView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let relationships = Relationship::named_or_all(tx, self.peer.as_deref())?;
-        let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];
-        let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
-        for relationship in &relationships {
-            let own = log::own(tx, relationship)?;
-            let their = log::theirs(tx, relationship)?;
-            let place = |log: LogId, sequence: u64| facts(&relationship.petname, log.to_string(), sequence.to_string());
-            let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
-            let former = incarnation::former(tx, relationship)?;
-            let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
-            let sides = former
-                .chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
-            for (log, next, last, key) in sides {
-                let mut previous = [0; 32];
-                for sequence in 1..next {
-                    if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
-                        view.gaps.push((problem, place(log, sequence)));
-                    }
-                    view.entries += 1;
-                }
-                if previous != last {
-                    view.gaps.push(("verify-head", place(log, next - 1)));
-                }
-                view.heads.push((log.long(), next - 1, hex(&last)));
-            }
-            if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
-                view.gaps.push((
-                    if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
-                    place(their.log, their.next - 1),
-                ));
-            }
-        }
+        let mut view = verify_logs(tx, &Relationship::named_or_all(tx, self.peer.as_deref())?)?;
         if self.peer.is_none() {
-            let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
-            if kept != counted {
-                let records = format!("{}/{}", counted.records, kept.records);
-                view.gaps.push(("verify-counts", facts("", String::new(), records)));
-            }
+            verify_counts(tx, &mut view)?;
         }
-        view.ok = view.gaps.is_empty();
         Ok(view)
     }
+}
+
+pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepResult<VerifiedView> {
+    let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
+    for relationship in relationships {
+        let own = log::own(tx, relationship)?;
+        let their = log::theirs(tx, relationship)?;
+        let place = |log: LogId, sequence: u64| facts(&relationship.petname, log.to_string(), sequence.to_string());
+        let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
+        let former = incarnation::former(tx, relationship)?;
+        let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
+        let sides =
+            former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
+        for (log, next, last, key) in sides {
+            let mut previous = [0; 32];
+            for sequence in 1..next {
+                if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
+                    view.gaps.push((problem, place(log, sequence)));
+                }
+                view.entries += 1;
+            }
+            if previous != last {
+                view.gaps.push(("verify-head", place(log, next - 1)));
+            }
+            view.heads.push((log.long(), next - 1, hex(&last)));
+        }
+        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
+            view.gaps.push((
+                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
+                place(their.log, their.next - 1),
+            ));
+        }
+    }
+    view.ok = view.gaps.is_empty();
+    Ok(view)
+}
+
+/// Counts the records, and adds a gap if another count is stored.
+pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
+    let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
+    if kept != counted {
+        let records = format!("{}/{}", counted.records, kept.records);
+        view.gaps.push(("verify-counts", facts("", String::new(), records)));
+        view.ok = false;
+    }
+    Ok(())
+}
+
+fn facts(peer: &str, log: String, sequence: String) -> Vec<(&'static str, String)> {
+    vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)]
 }
 
 fn check_entry(

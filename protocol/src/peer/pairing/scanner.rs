@@ -21,7 +21,7 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{arrival::Arrival, domain, platform::Platform, relationship::Relationship},
+    peer::{arrival::Arrival, domain, platform::Platform, relationship::Relationship, unrecognised::Denied},
     step::{
         command::PeerState,
         shared,
@@ -63,8 +63,8 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     }
 }
 
-/// Refuses a counter code that is our own, or by which we are connected already, unless another petname is wished.
-/// Erases what an earlier scan left if our person never confirmed it.
+/// Refuses a counter code that is our own, or by which we are connected already, unless another petname is wished or
+/// the company says that it does not know us. Erases what an earlier scan left if our person never confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
     if CodeRow::named(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
@@ -73,6 +73,7 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Ste
         let known = Relationship::load(tx, id)?;
         match known.state {
             PeerState::Closed => {}
+            _ if Denied::of(tx, id)?.is_some() => {}
             PeerState::Pending if !known.confirmed_here => known.erase(tx)?,
             _ if petname.is_some_and(|wished| wished != known.petname) => {}
             PeerState::Pending => return Err(Refusal::PeerPending { peer: known.petname }.into()),
@@ -111,7 +112,7 @@ impl Pairings {
         // A different petname means that this is another node at the same address.
         pairing.connected_as =
             connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
-        pairing.wished_petname = petname;
+        (pairing.wished_petname, pairing.named_boxes) = (petname, scanned.boxes(platform));
         (pairing.markets, pairing.is_inviter_public) = (scanned.markets(platform), any_is_open_to_all(&addresses));
         if let Scanned::Code(code) = &scanned {
             // A code is not used up, so its company need not hear of this. One with a box has private addresses, which

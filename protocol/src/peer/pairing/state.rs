@@ -14,7 +14,7 @@ use super::tries::Tries;
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
-        market::MarketUrl,
+        market::{BoxAddress, MarketUrl},
         refusal::Refusal,
     },
     peer::{
@@ -82,6 +82,8 @@ pub(super) struct Pairing {
     pub(super) code: Option<[u8; 16]>,
     /// The markets that its invitation or code names.
     pub(super) markets: Vec<MarketUrl>,
+    /// The boxes that what we scanned names.
+    pub(super) named_boxes: Vec<BoxAddress>,
     /// What we scanned names an address that everybody can dial.
     pub(super) is_inviter_public: bool,
     /// The text that we scanned, until its boxes have had their turn or its maker has answered.
@@ -129,6 +131,7 @@ impl Pairing {
             ask: None,
             code: None,
             markets: Vec::new(),
+            named_boxes: Vec::new(),
             is_inviter_public: false,
             fallback: None,
             tries: None,

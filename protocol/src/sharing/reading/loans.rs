@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{choice::why_not, may_be_listed, open_held, overlap, relationship_now};
+use super::{choice::why_not, may_be_listed, open_content, overlap, relationship_now};
 use crate::{
     model::{
         id::{Pseudonym, RelationshipId},
@@ -11,7 +11,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
-    sharing::{cell::HeldCell, grant::Grant, recipients},
+    sharing::{cell::HeldCell, grant::Grant, recipients, systems},
     step::{
         command::{Direction, LoanView, Mode, Usage},
         store::StoreResult,
@@ -89,6 +89,26 @@ pub(crate) fn readable(
     Ok(loans.into_iter().zip(current).map(|((grant, loan), places)| (grant, loan, places)).collect())
 }
 
+/// The grants of a peer that are not known to have ended, whether or not they may be read.
+pub(crate) fn withheld(tx: &Tx<'_>, peer: &Relationship, purposes: Option<&[Purpose]>) -> StoreResult<Vec<LoanView>> {
+    let mut grants = Grant::open_with(tx, peer.id)?;
+    grants.retain(|grant| grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end));
+    // A system that kept such a loan's copy would confirm the removal of a value that it still has.
+    let outdated = systems::with_removals(tx, peer.id)?;
+    grants.retain(|grant| purposes.is_none_or(|some| some.contains(&grant.purpose)) && !outdated.contains(&grant.id));
+    let loans = grants.iter().map(|grant| LoanView {
+        grant: grant.shown.long(),
+        purpose: grant.purpose.clone(),
+        mode: grant.mode,
+        as_of: None,
+        ends: grant.not_after,
+        readable_until: None,
+        selectors: grant.selectors_at(&grant.live_selectors()),
+        records: Vec::new(),
+    });
+    Ok(loans.collect())
+}
+
 /// Narrows what [`readable`] returned to what may be handed to the recipient of this name.
 pub(crate) fn for_recipient(
     tx: &Tx<'_>,
@@ -137,8 +157,8 @@ pub(crate) fn fill(
             };
             for (key, stored) in &cells {
                 let (record, pseudonym) = record_of(selector, key);
-                let view = open_held(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?, String::new())?;
-                records.entry(record).or_default().push((selector.field().clone(), view.value));
+                let content = open_content(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?)?;
+                records.entry(record).or_default().push((selector.field().clone(), content.value));
                 budget.spent_bytes += stored.len();
             }
             if !cells.is_empty() && after.is_none() {

@@ -44,6 +44,8 @@ words! {
     pub enum Hindrance {
         /// It is not connected.
         Offline = "offline",
+        /// What answers in its place says that it does not know us.
+        Unrecognised = "unrecognised",
         /// It is connected, but did not acknowledge in time.
         Unanswered = "unanswered",
         /// This home was restored, and its person has not resumed its grants.
@@ -199,6 +201,7 @@ pub struct PeerView {
     /// The six words of such a pairing, for comparing later. Empty for any other.
     pub words: Vec<String>,
     pub domain: Option<DomainView>,
+    pub restore_check: Option<RestoreCheckView>,
     pub since: Timestamp,
     pub online: bool,
     /// How it is connected now; none if it is not.
@@ -233,6 +236,18 @@ pub struct PeerView {
     pub last_problem: Option<(&'static str, Timestamp)>,
     pub concerns: Vec<Concern>,
     pub untold: Option<Untold>,
+    pub unrecognised: Option<Unrecognised>,
+}
+
+/// What answers in a company's place keeps saying that it does not know us. Anybody could, so nothing has ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Unrecognised {
+    pub since: Timestamp,
+    pub has_loans: bool,
+    /// Whether a rights request of ours is open.
+    pub has_request: bool,
+    /// The petname of a peer that calls itself the same, and was paired after this one was last heard.
+    pub successor: Option<String>,
 }
 
 /// Revocations that a peer has not received.
@@ -330,6 +345,14 @@ pub struct DomainView {
     pub checked: Option<Timestamp>,
     /// When this domain took the place of another proven one.
     pub moved: Option<Timestamp>,
+}
+
+/// The domain that can end the pause after a company's restore, or that has ended it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RestoreCheckView {
+    pub domain: String,
+    /// When it confirmed the restore; none while the pause lasts.
+    pub confirmed: Option<Timestamp>,
 }
 
 /// One doubt as a person is shown it.

@@ -24,6 +24,8 @@ pub enum Usage {
     /// They go to the recipient of this name, so only what running loans allow it is read. The report to the lender
     /// is durable before the answer. It is refused if there is no such value.
     Passed { to: String, reason: String },
+    /// The same for a caller who repeats such a read, so nobody is told. It hands out only what was reported then.
+    PassedAgain { to: String },
     /// The node's own search hashes their words, and hands nothing out. Only the first 64 KiB of a person are read, and
     /// nobody is told.
     Indexed,
@@ -43,6 +45,11 @@ pub struct PersonView {
     pub loans: Vec<LoanView>,
     /// Whether values were left out, because the person lends more than one answer holds.
     pub is_cut: bool,
+    /// Whether the company's restore keeps this customer's values away for now.
+    pub is_paused: bool,
+    /// During that pause, the loans that are not known to have ended, without values. Only the gateway's and the
+    /// mirror's reads get them.
+    pub withheld: Vec<LoanView>,
 }
 
 /// One grant that a company holds and may read now.

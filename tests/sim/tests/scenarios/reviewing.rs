@@ -4,18 +4,55 @@ use std::time::Duration;
 
 use allod_protocol::{
     exchanges::rights::{Right, Step},
-    model::refusal::Refusal,
-    operations::review::{Approve, List, SYSTEMS},
-    peer::pairing::code::RemoveCode,
+    model::{purpose::Purpose, refusal::Refusal},
+    operations::review::{ALL, Approve, GIFTS, List, SYSTEMS},
+    peer::{pairing::code::RemoveCode, relationship::Relationship},
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
         systems::AddKey,
     },
-    step::command::{self, PairingStage, Purge},
+    step::command::{self, PairingStage, PeerState, PersonView, Purge, ReadPeople, Usage},
 };
-use allod_sim::{World, connector::Connector};
+use allod_sim::{
+    World,
+    connector::Connector,
+    network::NodeId,
+    story::{set, text_of},
+};
 
-use super::{answering, restoring::backup};
+use super::{
+    accepting::accept,
+    answering,
+    restoring::{backup, lent},
+};
+
+const A_WHILE: Duration = Duration::from_secs(3_600);
+const PAST_THE_PAUSE: Duration = Duration::from_secs(4 * 86_400);
+
+fn invoice(world: &mut World, shop: NodeId, to: NodeId, number: u8) -> Result<(), Refusal> {
+    let (peer, purpose) = (world.name(to).to_owned(), Purpose::parse("DeliveryOfGoods").unwrap());
+    let items = set(&format!("invoice/{number}/total"), &number.to_string()).items;
+    world.outcome(shop, command::Give { peer, items, purpose })
+}
+
+fn invoices(world: &mut World, node: NodeId) -> String {
+    world.run_for(A_WHILE);
+    let mut totals = Vec::from_iter(world.gifts(node).values().map(|view| text_of(&view.value)));
+    totals.sort();
+    totals.join(" ")
+}
+
+fn customer(world: &mut World, shop: NodeId, name: &str) -> NodeId {
+    let person = world.person(name);
+    world.pair(shop, person);
+    accept(world, person, "shop", "invoice");
+    person
+}
+
+fn back_and_away(world: &mut World, shop: NodeId) -> (u64, u64) {
+    let status = world.done(shop, command::Status {});
+    (status.peers_back, status.peers_away)
+}
 
 #[test]
 fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
@@ -68,4 +105,110 @@ fn a_restored_company_confirms_no_purge_until_it_has_said_which_systems_keep_cop
     world.done(shop, Approve(SYSTEMS.to_owned()));
     world.run_for(Duration::from_secs(900));
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+}
+
+#[test]
+fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later() {
+    let mut world = World::seeded(54_101);
+    let shop = world.vendor("shop");
+    let [ana, ben, cleo] = ["ana", "ben", "cleo"].map(|name| customer(&mut world, shop, name));
+    invoice(&mut world, shop, ana, 1).unwrap();
+    invoice(&mut world, shop, ben, 2).unwrap();
+    world.settle();
+    let copy = backup(&world, shop);
+    [shop, ben, cleo].into_iter().for_each(|node| world.stop(node));
+    world.restore_unreviewed(shop, copy);
+    world.start(shop);
+    world.run_for(A_WHILE);
+    for person in [ana, ben] {
+        assert_eq!(invoice(&mut world, shop, person, 3), Err(Refusal::GiftsUnreviewed {}));
+    }
+
+    let waiting = world.done(shop, Approve(ALL.to_owned()));
+    assert!(!waiting.gifts && waiting.systems.is_none());
+    world.run_for(A_WHILE);
+    assert_eq!(world.peer(shop, ana).state, PeerState::Paired);
+    // Ben has a gift that covers his invoice, and Cleo needs her first.
+    for (person, number) in [(ana, 3), (ben, 4), (cleo, 5)] {
+        invoice(&mut world, shop, person, number).unwrap();
+    }
+    assert_eq!(invoices(&mut world, ana), "1 3");
+    world.stop(shop);
+    [shop, ben, cleo].into_iter().for_each(|node| world.start(node));
+    assert_eq!([ben, cleo].map(|person| invoices(&mut world, person)), ["2 4", "5"]);
+    assert_eq!(back_and_away(&mut world, shop), (0, 3));
+    world.resume(ana, shop);
+    world.settle();
+    assert_eq!(back_and_away(&mut world, shop), (1, 2));
+}
+
+#[test]
+fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup() {
+    for is_known_to_the_backup in [false, true] {
+        let mut world = World::seeded(54_102);
+        let shop = world.vendor("shop");
+        let ana = customer(&mut world, shop, "ana");
+        invoice(&mut world, shop, ana, 1).unwrap();
+        world.settle();
+        let stolen = backup(&world, ana);
+        if is_known_to_the_backup {
+            world.put_back(ana, stolen.clone());
+            world.run_for(A_WHILE);
+        }
+        let copy = backup(&world, shop);
+        world.stop(shop);
+        if !is_known_to_the_backup {
+            world.put_back(ana, stolen);
+        }
+        world.restore_unreviewed(shop, copy);
+        world.start(shop);
+        world.done(shop, Approve(GIFTS.to_owned()));
+        world.run_for(A_WHILE);
+        let refused = invoice(&mut world, shop, ana, 2);
+        assert!(matches!(refused, Err(Refusal::PeerRestored { .. })), "{is_known_to_the_backup}: {refused:?}");
+        world.resume(shop, ana);
+        invoice(&mut world, shop, ana, 2).unwrap();
+        assert_eq!(invoices(&mut world, ana), "1 2");
+    }
+}
+
+#[test]
+fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
+    let (mut world, alice, shop, city) = lent(54_103);
+    world.set(alice, "contact/me/phone", "0611");
+    let phone = world.grant(alice, shop, ["contact/me/phone"]);
+    world.settle();
+    let read = |world: &mut World| {
+        let people = Vec::from_iter(world.inspect(shop, |tx| Relationship::all(tx).unwrap()).iter().map(|one| one.id));
+        let PersonView { is_paused, withheld, loans, .. } =
+            world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept }).remove(0);
+        (is_paused, withheld.len(), loans.iter().chain(&withheld).map(|loan| loan.records.len()).sum::<usize>())
+    };
+    let copy = backup(&world, shop);
+    world.revoke(alice, &phone);
+    world.settle();
+    world.stop(alice);
+    world.put_back(shop, copy);
+    assert_eq!(read(&mut world), (true, 2, 0));
+    world.start(alice);
+    world.run_for(A_WHILE);
+    assert_eq!(read(&mut world), (true, 1, 0));
+    world.run_for(PAST_THE_PAUSE);
+    assert_eq!(read(&mut world), (false, 0, 1));
+    world.revoke(alice, &city);
+    world.settle();
+    assert_eq!(read(&mut world), (false, 0, 0));
+}
+
+#[test]
+fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
+    let (mut world, alice, shop, _) = lent(54_104);
+    Connector::register(&mut world, shop, "crm").follow(&mut world);
+    world.done(alice, command::Remove { path: "contact/me/city".parse().unwrap() });
+    world.settle();
+    world.put_back(shop, backup(&world, shop));
+    world.run_for(A_WHILE);
+    let people = Vec::from_iter(world.inspect(shop, |tx| Relationship::all(tx).unwrap()).iter().map(|one| one.id));
+    let person = world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept }).remove(0);
+    assert!(person.is_paused && person.withheld.is_empty(), "{person:?}");
 }

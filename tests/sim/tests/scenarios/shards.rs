@@ -175,3 +175,17 @@ fn a_code_that_names_all_shards_leads_her_to_her_own() {
     let (_, found) = world.done(alice, command::Moved { text, peer });
     assert_eq!(found, world.nodes[own.0].addresses()[1..]);
 }
+
+#[test]
+fn other_shards_that_do_not_know_her_cause_no_notice_while_her_own_is_down() {
+    let (mut world, shards, _) = company::<3>(33_060);
+    let (alice, _) = customer(&mut world, shards[2]);
+    assert!(serves_file(&mut world, alice, Found::Named, Listed::default()));
+    world.stop(shards[2]);
+    world.run_for(seconds(120));
+    // The file lacks her shard, so she looks for it among the others.
+    let listed = file(&world, &shards[..2]);
+    assert!(serves_file(&mut world, alice, Found::Named, listed));
+    assert!(strays(&mut world, alice, shards[2], 3_600) >= 4);
+    assert_eq!(world.peer(alice, shards[2]).unrecognised, None);
+}

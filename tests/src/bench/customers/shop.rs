@@ -3,6 +3,7 @@
 use std::{ops::Range, path::Path, thread};
 
 use allod_protocol::{
+    exchanges::threads,
     operations::view,
     step::command::{self, Mode, PairingStage, PeerState, PeerView, Purge, WordsAre},
 };
@@ -107,6 +108,14 @@ impl Shop {
         for customer in customers.clone() {
             let items = vec![item(path(CITY), &self.newest_city())];
             self.crowd.give(customer, command::Set { items, about: Vec::new() });
+        }
+        self.delivered(customers)
+    }
+
+    /// These customers write to the shop at the same time.
+    pub fn write(&mut self, customers: Range<usize>) -> Result<(), String> {
+        for customer in customers.clone() {
+            self.crowd.give(customer, threads::Write { peer: SHOP.to_owned(), text: "Is it on its way?".to_owned() });
         }
         self.delivered(customers)
     }

@@ -85,7 +85,7 @@ impl Company {
     /// The secret of a new key that reads the feed and what is lent. The node must run.
     pub fn key(&self, node: &Node) -> String {
         let add = ["keys", "add", "crm", "--scope", "feed", "read:delivery", "metrics"];
-        let made = Outcome::of(self.command(node).args(add), b"").json().expect("a key is made");
+        let made = Outcome::of(self.command(&node.home).args(add), b"").json().expect("a key is made");
         made["secret"].as_str().expect("it has a secret").to_owned()
     }
 
@@ -161,14 +161,15 @@ impl Company {
     }
 
     fn store(&self, node: &Node, action: &[&str]) {
-        let mut command = self.command(node);
+        let mut command = self.command(&node.home);
         command.arg("store").args(action).arg("--url-file").arg(self.dir.at("url"));
         Outcome::of(command.arg("--secret-file").arg(self.dir.at("secret")), b"").good();
     }
 
-    fn command(&self, node: &Node) -> Command {
+    /// The program, for this home and with answers in JSON.
+    pub fn command(&self, home: &Path) -> Command {
         let mut command = Command::new(&self.daemon);
-        command.arg("--json").arg("--home").arg(&node.home);
+        command.arg("--json").arg("--home").arg(home);
         command
     }
 }

@@ -3,7 +3,9 @@
 //! Most of its customers are [`clones`]. Those who act are real engines, which pair during the run.
 
 use std::{
+    ops::Range,
     path::Path,
+    process::Stdio,
     thread,
     time::{Duration, Instant},
 };
@@ -18,8 +20,10 @@ use crate::{
     bench::{
         customers::{fill, screens, shop::Shop},
         measure::{Seconds, line, verdict},
+        mirror,
     },
-    process::Gateway,
+    process::{Gateway, http::Http},
+    real::api::Api,
 };
 
 /// The real customers of whom the others are clones. Their loans fall into most buckets.
@@ -28,6 +32,8 @@ const ORIGINALS: usize = 320;
 const ACTING: usize = 40;
 /// More than a node keeps sessions for.
 const CONNECTED: usize = 420;
+/// These customers take back, one after the other, during a backup and the listings.
+const REVOKING: Range<usize> = 3 * ACTING..CONNECTED;
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 const LONGEST_WORK: Duration = Duration::from_secs(1_800);
 
@@ -56,6 +62,7 @@ pub(super) fn measure(company: &Company, customers: usize, kept: Option<&Path>) 
     let listed = gateway.get(&key, &format!("/v1/people?customer={}", clones::number(7)));
     let person = listed["items"][0]["person"].as_str().ok_or("the clones are not listed")?.to_owned();
     fill(&mut shop, 3 * ACTING)?;
+    shop.write(0..3 * ACTING)?;
     let mut large = Large { company, shop, key, gateway, person };
     large.start()?;
     screens(&mut large.shop, "SHARDS")?;
@@ -64,6 +71,7 @@ pub(super) fn measure(company: &Company, customers: usize, kept: Option<&Path>) 
     large.mirror()?;
     let peak = large.shop.peak_mib();
     say("peak memory", &format!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, 256.0)])));
+    large.long_work()?;
     large.takeover()
 }
 
@@ -81,6 +89,14 @@ fn say_spent(heading: &str, spent: Spent, count: usize) {
     let [node, database, reads, commits, wal] = all.map(|all| all / count as f64);
     let (node, database) = (Seconds(node), Seconds(database));
     say(heading, &format!("node {node}, database {database}, {reads:.1} reads, {commits:.1} commits, WAL {wal:.1} kB"));
+}
+
+/// When the shop's first two screens have answered.
+fn first_screens(api: &Api, began: Instant) -> Result<Seconds, String> {
+    let link = api.post("/v1/open", &json!({})).map_err(|fault| format!("{fault:?}"))?;
+    let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
+    let is_shown = ["/", "/customers"].iter().all(|path| http.get(path).status == 200);
+    is_shown.then(|| since(began)).ok_or("the page does not answer".to_owned())
 }
 
 fn sizes(company: &Company) {
@@ -142,8 +158,14 @@ impl Large<'_> {
         let mut spent = self.spent(|large| {
             let began = Instant::now();
             large.shop.node.must_start();
-            large.serves("start", began, 5.0)?;
             let (api, mut counted) = (large.shop.node.api().within(LONGEST_WORK), None);
+            let page = thread::scope(|scope| {
+                let page = scope.spawn(|| first_screens(&api, began));
+                large.serves("start", began, 5.0)?;
+                page.join().expect("it only returns")
+            })?;
+            let met = verdict(&[(page.0, 5.0)]);
+            say("start, the page", &format!("Today and Customers after {page}  goal 5 s: {met}"));
             let longest = large.longest_wait(|| {
                 let status = api.get("/v1/status", &[]).map_err(|fault| format!("{fault:?}"))?;
                 counted = Some(since(began));
@@ -152,7 +174,7 @@ impl Large<'_> {
                 counts.iter().all(|count| *count == counts[0]).then_some(()).ok_or(format!("it counts {counts:?}"))
             })?;
             let (counted, filled) = (counted.expect("it has answered"), since(began));
-            say("start, in full", &format!("status after {counted}, the page after {filled}; longest read {longest}"));
+            say("start, in full", &format!("status after {counted}, all read after {filled}; longest read {longest}"));
             Ok(())
         })?;
         spent.nodes = self.shop.processor_time();
@@ -208,21 +230,56 @@ impl Large<'_> {
 
     fn mirror(&mut self) -> Result<(), String> {
         fill(&mut self.shop, CONNECTED)?;
-        let (api, url, began) = (self.shop.node.api(), self.company.postgres.url(), Instant::now());
-        let spent = self.spent(|large| {
-            let longest = large.longest_wait(|| {
-                let mut mirror = api.post("/v1/mirror", &json!({ "url": url }));
-                while mirror.as_ref().is_ok_and(|now| now["state"] != "current") && began.elapsed() < LONGEST_WORK {
-                    thread::sleep(Duration::from_secs(3));
-                    mirror = api.get("/v1/mirror", &[]);
-                }
-                mirror.map(drop).map_err(|fault| format!("{fault:?}"))
+        let (api, database) = (self.shop.node.api().within(LONGEST_WORK), &self.company.postgres);
+        for heading in ["first fill", "later fill"] {
+            let longest = self.longest_wait(|| {
+                mirror::fills(&api, database, "SHARDS mirror,", "", &[(heading, 1)]);
+                Ok(())
             })?;
-            let people = large.company.postgres.sql("SELECT count(DISTINCT person) FROM allod.lent");
-            say("mirror", &format!("{people} people in {}; longest read {longest}", since(began)));
-            Ok(())
-        })?;
-        say_spent("mirror, spent", spent, 1);
+            say(&format!("mirror, {heading}"), &format!("longest read {longest}"));
+        }
+        Ok(())
+    }
+
+    /// Prints how long a revocation waits for its confirmation during work that reads all customers.
+    fn long_work(&mut self) -> Result<(), String> {
+        let file = self.shop.node.home.with_extension("backup");
+        let commands: [&[&str]; 8] = [
+            &["backup", file.to_str().ok_or("the path is no text")?],
+            &["peers"],
+            &["grants"],
+            &["asks"],
+            &["used"],
+            &["access", "contact/me/city"],
+            &["log"],
+            &["log", "--verify"],
+        ];
+        let (company, home) = (self.company, self.shop.node.home.clone());
+        for (place, words) in commands.into_iter().enumerate() {
+            let share = REVOKING.len() / commands.len();
+            let mut customers = REVOKING.skip(place * share).take(share);
+            let mut command = company.command(&home);
+            let mut child = command.args(words).stdout(Stdio::null()).spawn().map_err(|error| error.to_string())?;
+            let (began, mut longest, mut count) = (Instant::now(), 0.0_f64, 0);
+            let ended = loop {
+                // The pauses grow, so that there are customers left for all of a long command.
+                if began.elapsed() >= LOOK_EVERY * count * count
+                    && let Some(customer) = customers.next()
+                {
+                    let asked = Instant::now();
+                    self.shop.revoke(customer)?;
+                    (longest, count) = (longest.max(since(asked).0), count + 1);
+                }
+                self.shop.crowd.run_for(LOOK_EVERY / 2);
+                if let Some(ended) = child.try_wait().map_err(|error| error.to_string())? {
+                    break ended;
+                }
+            };
+            let name = words.join(" ").replace(&format!(" {}", file.display()), "");
+            ended.success().then_some(()).ok_or(format!("{name} has failed"))?;
+            let (took, met, longest) = (since(began), verdict(&[(longest, 1.0)]), Seconds(longest));
+            say(&format!("revoking during {name}"), &format!("{longest} of {count}, in {took}  goal 1 s: {met}"));
+        }
         Ok(())
     }
 

@@ -56,6 +56,11 @@ impl Database {
         Some(Session::to(&self.url)?.column("SELECT fields->>'text' FROM allod.lent")?.into_iter().collect())
     }
 
+    /// Whether the mirror has this view.
+    pub fn has_view(&self, name: &str) -> bool {
+        Session::to(&self.url).and_then(|session| session.column(&format!("SELECT 1 FROM allod.{name}"))).is_some()
+    }
+
     /// Locks the mirror's row with this text until the result is dropped. `None` if there is no such row yet.
     pub fn lock(&self, text: &str) -> Option<Session> {
         let session = Session::to(&self.url)?;

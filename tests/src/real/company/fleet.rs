@@ -10,7 +10,6 @@ use super::within;
 use crate::{
     process::{Gateway, company::store_files},
     real::{
-        Plan,
         kill::{begin, spoke_of_a_panic},
         process::{Node, free_port, tail},
     },
@@ -32,14 +31,14 @@ pub struct Fleet {
 
 impl Fleet {
     /// Starts a company with a mirror in the same database.
-    pub fn start(plan: &Plan, dir: &Path, url: &str) -> Result<Self, String> {
+    pub fn start(exe: &Path, dir: &Path, url: &str) -> Result<Self, String> {
         let files = store_files(dir, url);
         let mut fleet = Self { homes: Vec::new(), gateways: Vec::new(), key: String::new(), fenced: 0, files };
         for shard in 0..SHARDS {
             let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
             for (place, letter) in places.iter().zip(["a", "b"]) {
                 let (name, address) = (format!("shop-{shard}{letter}"), format!("127.0.0.1:{}", free_port()));
-                let mut node = Node::new(&plan.exe, &dir.join(&name), &name, vec![place.clone()]);
+                let mut node = Node::new(exe, &dir.join(&name), &name, vec![place.clone()]);
                 let words = ["--standby", "--gateway", &address, "--announce", &places[0], "--announce", &places[1]];
                 node.run_with = words.map(str::to_owned).to_vec();
                 match (shard, letter) {
@@ -55,11 +54,30 @@ impl Fleet {
                 fleet.gateways.push(Gateway { address });
             }
         }
+        fleet.key = fleet.add_key(0, "programs")?;
         let writer = fleet.writer(0)?;
-        let made = fleet.homes[writer].does(&["keys", "add", "programs", "--scope", "give,read:DeliveryOfGoods"])?;
-        fleet.key = made["secret"].as_str().expect("a secret").to_owned();
         fleet.homes[writer].does(&["mirror", "set", "--url-file", &fleet.files[0].to_string_lossy()])?;
         Ok(fleet)
+    }
+
+    /// Adds a key for the company's programs at a shard's writer, and returns its secret.
+    pub fn add_key(&mut self, shard: usize, name: &str) -> Result<String, String> {
+        let writer = self.writer(shard)?;
+        let made = self.homes[writer].does(&["keys", "add", name, "--scope", "give,read:DeliveryOfGoods"])?;
+        Ok(made["secret"].as_str().expect("a secret").to_owned())
+    }
+
+    /// Stops a node as its service would.
+    pub fn stop(&mut self, home: usize) -> Result<(), String> {
+        let node = &mut self.homes[home];
+        node.stop().map_err(|ended| format!("{} did not stop in order: {ended:?}", node.name))?;
+        spoke_of_a_panic(node).map_or(Ok(()), Err)
+    }
+
+    /// Starts a stopped home with another program.
+    pub fn start_as(&mut self, home: usize, exe: &Path) -> Result<(), String> {
+        exe.clone_into(&mut self.homes[home].exe);
+        begin(&mut self.homes[home])
     }
 
     /// Waits until a shard has one writer and one standby, and returns the writer. A fenced node is started again.

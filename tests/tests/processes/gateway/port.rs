@@ -6,6 +6,7 @@ use allod_tests::process::{Engine, World, has_tool, until};
 use serde_json::{Value, json};
 
 use super::{Shop, answer, refusal, text};
+use crate::server::probes;
 
 #[test]
 fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
@@ -95,14 +96,17 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     assert!(silent.iter().filter(is_open).count() < silent.len());
     drop(silent);
 
+    assert_eq!(probes(&shop.address), [200, 200]);
     shop.node.does("lock");
+    assert_eq!(probes(&shop.address), [200, 503]);
     let locked = shop.call(&key, "GET /v1/feed", Value::Null);
     assert!(locked.status == 503 && locked.head.contains("retry-after"), "{locked:?}");
-    assert!(text(&locked.json()["error"]["try"]).starts_with("allod unlock"));
+    assert!(text(&locked.json()["error"]["try"]).contains("Retry-After"));
     shop.node.does(&format!("unlock --passphrase-file {file}"));
+    assert_eq!(probes(&shop.address), [200, 200]);
     shop.get(&key, "/v1/feed");
     assert_eq!(shop.node.refused("keys remove k").code, "usage");
-    shop.node.does("keys remove all");
+    shop.node.does("keys remove all --yes");
     let brief = shop.key("brief --scope feed --until 3s");
     for key in [key, brief] {
         until("the key's end", 30, || shop.call(&key, "GET /v1/feed", Value::Null).status == 401);

@@ -6,9 +6,13 @@ use allod_protocol::model::id::{InvitationId, RelationshipId};
 use allod_tests::process::{Company, Engine, Gateway, Member, Node, Postgres, World, eventually, has_tool, until};
 use serde_json::{Value, json};
 
-use super::{Shop, text};
+use super::{
+    Shop,
+    repeating::{ask, named},
+    text,
+};
 
-const SCOPES: &str = "crm --system crm --scope connect feed rights read:delivery";
+const SCOPES: &str = "crm --system crm --scope connect ask feed rights read:delivery";
 
 fn shard_of(id: &str) -> u8 {
     let id = RelationshipId::whole(id).map(<[u8; 16]>::from).or(InvitationId::whole(id).map(Into::into));
@@ -80,7 +84,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     let old = std::iter::repeat_with(invite).find(|one| shard_of(&text(&one["id"])) == 1).unwrap();
     single.node.stop();
     single.node.run_with.clear();
-    let first = company.moves(single.node).started();
+    let mut first = company.moves(single.node).started();
     assert_eq!(text(&first.gateway.get(key, "/v1/feed")["cursor"]).len(), old_cursor.len());
     let mut second = company.new_shard("second").started();
     let spare = company.standby(&first, "spare");
@@ -121,6 +125,18 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
             assert_eq!(Vec::from_iter(pages.take(5).flat_map(|page| people(&page))), all);
         }
     }
+
+    // A call that is repeated at any gateway acts once.
+    let once = |gateway: &Gateway| {
+        let invite = |name: &str| gateway.ok(&named(key, name), "POST /v1/invitations", json!({ "customer": "D" }));
+        let asks =
+            |person: &str| gateway.ok(&named(key, person), &format!("POST /v1/people/{person}/asks"), ask("name"));
+        let code = gateway.ok(&named(key, "code"), "POST /v1/codes", Value::Null);
+        (["1", "2", "3", "4", "5", "6"].map(invite), [asks(&a), asks(&c), code])
+    };
+    let answers = once(gateways[1]);
+    assert_eq!([once(gateways[0]), once(gateways[2])], [answers.clone(), answers.clone()]);
+    assert!(answers.0.iter().any(|invited| shard_of(&text(&invited["id"])) == 1));
 
     // An old cursor goes on, and each shard has its turn on a small page.
     let turn = |cursor: &str| without(Value::Null, gateways[2], key, &format!("/v1/feed?limit=1&after={cursor}"));
@@ -166,6 +182,11 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
     assert_eq!(BTreeSet::from_iter(people(&without(Value::Null, &third.gateway, key, "/v1/people"))), everybody);
     assert!(!read_on(&third.gateway, key, text(&passed["cursor"])).0.contains(&b));
     until("an invitation of the third", 60, || shard_of(&text(&invite(gateways[0])["id"])) == 2);
+
+    // Neither a new shard nor a takeover makes a repeated call act again.
+    first.stop();
+    spare.awaits_takeover();
+    assert_eq!(once(&third.gateway), answers);
 }
 
 /// Two running shards, a key, and the id of a customer on the second.
@@ -244,7 +265,12 @@ fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
 
     let tls = with_certificate(&second);
     restart(&mut second, &tls);
-    first.gateway.lent(&key, &id);
+    // The others learn of a renewed certificate. No connection with the old one is open, since no call was made yet.
+    with_certificate(&second);
+    second.daemon().signal("HUP");
+    until("the reload", 30, || second.daemon_said().contains("was reloaded"));
+    let read = format!("GET /v1/people/{id}");
+    until("a call", 60, || first.gateway.call(&key, &read, Value::Null).status == 200);
     postgres.sql(
         "UPDATE allod_store.shard SET notice = (SELECT notice FROM allod_store.shard WHERE shard = 0) WHERE shard = 1",
     );

@@ -11,9 +11,11 @@ use allod_tests::process::{Engine, World, eventually, until};
 use serde_json::{Value, json};
 
 use super::{Shop, text};
+use crate::insights::enter;
 
-/// Takes the next request, checks its path and signature, and answers it. Returns its id and its body.
-pub(super) fn bell(receiver: &TcpListener, secret: &str, status: &str) -> (String, Value) {
+/// Takes the next request, checks its path and its signatures by these secrets, and answers it. Returns its id and
+/// its body.
+pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (String, Value) {
     let (mut stream, _) = eventually("a bell", 60, || receiver.accept().ok());
     stream.set_nonblocking(false).unwrap();
     let mut reader = BufReader::new(&stream);
@@ -23,8 +25,8 @@ pub(super) fn bell(receiver: &TcpListener, secret: &str, status: &str) -> (Strin
     let mut body = vec![0; headers["content-length"].parse().unwrap()];
     reader.read_exact(&mut body).unwrap();
     let (id, seconds) = (headers["webhook-id"], headers["webhook-timestamp"].parse().unwrap());
-    let signature = standardwebhooks::Webhook::new(secret).unwrap().sign(id, seconds, &body).unwrap();
-    assert_eq!(headers["webhook-signature"], signature);
+    let sign = |secret| standardwebhooks::Webhook::new(secret).unwrap().sign(id, seconds, &body).unwrap();
+    assert_eq!(headers["webhook-signature"], Vec::from_iter(secrets.split(' ').map(sign)).join(" "));
     write!(stream, "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n").unwrap();
     (id.to_owned(), serde_json::from_slice(&body).unwrap())
 }
@@ -55,6 +57,7 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     let first = bell(&receiver, &secret, "307 Elsewhere\r\nlocation: /elsewhere");
     assert_eq!(first.1, json!({ "type": "lent.changed", "timestamp": first.1["timestamp"], "data": {} }));
     until("the reason is told", 30, || shop.node.types("systems").said().contains("it redirects (307)"));
+    until("the log", 30, || shop.node.daemon_said().contains("system=crm status=307"));
     assert_eq!(bell(&receiver, &secret, "204 Fine"), first);
     until("the failure is over", 30, || shop.node.items("systems")[0]["webhook_failed"].is_null());
 
@@ -72,4 +75,31 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     restart(&mut shop, true);
     assert_ne!(bell(&receiver, &secret, "410 Gone").0, first.0);
     until("the webhook's end", 30, || shop.node.items("systems")[0]["webhook"] == false);
+}
+
+#[test]
+fn a_webhook_moves_and_gets_a_new_secret_without_a_gap() {
+    let world = World::new(Engine::Sled);
+    let (node, ana) = (world.home("shop", "vendor"), world.person("Ana"));
+    let settings = node.home.join("config.toml");
+    fs::write(&settings, fs::read_to_string(&settings).unwrap() + "[gateway]\nprivate_webhooks = true\n").unwrap();
+    let shop = Shop::of(node);
+    let [old, new] = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+    let change = |receiver: &TcpListener| {
+        receiver.set_nonblocking(true).unwrap();
+        shop.node.does(&format!("systems webhook crm --url http://{}/bell", receiver.local_addr().unwrap()))
+    };
+    shop.node.does("systems add crm");
+    assert!(shop.node.refused("systems webhook crm --new-secret").message.contains("has no webhook"));
+    let first = text(&change(&old)["webhook_secret"]);
+    shop.meets(&ana);
+
+    // The old address asks for an hour's pause, which must not hold for the new one.
+    bell(&old, &first, "503 Away\r\nretry-after: 3600");
+    assert_eq!(change(&new), json!({ "system": "crm" }));
+    bell(&new, &first, "503 Away\r\nretry-after: 3600");
+    let screen = enter(&shop.node).submit("/systems", "/systems", "name=crm&new_secret=yes").body;
+    let second = screen.split_once("id=\"secret\">").and_then(|(_, rest)| rest.split('<').next()).expect("a secret");
+    assert!(screen.contains("also signed with the previous secret"), "{screen}");
+    bell(&new, &format!("{second} {first}"), "204 Fine");
 }

@@ -46,6 +46,9 @@ async fn screen(context: &PageContext, typed: &str) -> PageResult {
             (lead_line("page-serve-site-lead"))
         }
         @if let Some(own) = &own {
+            @if let Some(restore) = &own.restore {
+                (remark(if restore.is_published { "restore-key-published" } else { "restore-key-upload" }))
+            }
             (steps(context, own))
             @let warning = paragraph("page-serve-site-remove-what");
             div.part {
@@ -56,6 +59,7 @@ async fn screen(context: &PageContext, typed: &str) -> PageResult {
             (context.part_form(HERE, html! {
                 (input)
                 (paragraph("page-serve-site-warns"))
+                (paragraph("restore-key-why"))
                 (submit("page-go-on"))
             }))
         }
@@ -90,8 +94,15 @@ fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
 /// Says what the check of the web site found.
 fn result(own: &OwnDomainJson) -> Markup {
     let said = msg!(format!("page-serve-site-{}", own.state), site = &own.domain);
+    let lacks_restore = own.restore.as_ref().is_some_and(|restore| !restore.is_published);
     html! {
-        @if own.state == DomainState::Proven { (succeeded(said)) } @else { (late(said)) }
+        @if own.state != DomainState::Proven {
+            (late(said))
+        } @else if lacks_restore {
+            (late(msg!("restore-key-old-file", site = &own.domain)))
+        } @else {
+            (succeeded(said))
+        }
         @if own.is_outdated { " " (say("domain-own-outdated")) }
     }
 }

@@ -11,7 +11,7 @@ use allod_messages::customers::{deed, name, when};
 use maud::{Markup, html};
 
 use super::link;
-use crate::framework::{Item, NEAR, Rank, Reader, bdi, on_shard, parts::*, time};
+use crate::framework::{Item, NEAR, PageContext, Rank, Reader, bdi, on_shard, parts::*, time};
 
 /// A running system confirms within seconds. After this long it is worth a notification.
 const STUCK: Duration = Duration::from_secs(10 * 60);
@@ -29,6 +29,16 @@ pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>
     let held = news.purges.iter().map(purges);
     let terms = (news.proposing > 0).then(|| proposals(news.proposing));
     Ok(requests.chain(due.map(|due| download(reader, due))).chain(held).chain(terms).collect())
+}
+
+/// The title of a screen that does not know all customers yet, with a line that says what may be missing.
+pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
+    html! {
+        h1 { (say("starting-title")) }
+        p #reading data-wait role="status" {
+            (say(missing)) " " (link_to(context.here.to_string(), "page-look-again"))
+        }
+    }
 }
 
 fn proposals(count: usize) -> Item {

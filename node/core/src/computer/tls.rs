@@ -1,0 +1,122 @@
+//! The certificate of a server's port, which can be replaced while it serves.
+//!
+//! A connection keeps the certificate that it was opened with, so a reload ends none.
+
+use std::{
+    io,
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex},
+};
+
+use allod_crypto::sha256;
+use allod_platform::file::shown;
+use rustls::{
+    CertificateError, RootCertStore, ServerConfig,
+    client::verify_server_cert_signed_by_trust_anchor,
+    crypto::aws_lc_rs,
+    pki_types::{CertificateDer, PrivateKeyDer, UnixTime, pem::PemObject},
+    server::ParsedCertificate,
+};
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio_rustls::TlsAcceptor;
+use zeroize::Zeroizing;
+
+use crate::{failure::NodeRefusal, system::locked};
+
+/// A connection, with or without TLS.
+pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
+
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
+
+/// A certificate with its chain and its key, from PEM files.
+#[derive(Debug)]
+pub struct Certificate {
+    chain_file: PathBuf,
+    key_file: PathBuf,
+    in_use: Mutex<Loaded>,
+}
+
+#[derive(Debug)]
+struct Loaded {
+    config: Arc<ServerConfig>,
+    own: CertificateDer<'static>,
+}
+
+impl Certificate {
+    /// Reads the two files, which may be one. An expired certificate is taken, since its server has other work too.
+    ///
+    /// # Errors
+    /// If a file can't be read or lacks its part, or if the key is not the certificate's.
+    pub fn load(chain_file: PathBuf, key_file: PathBuf) -> Result<Arc<Self>, NodeRefusal> {
+        let in_use = Mutex::new(Loaded::from_files(&chain_file, &key_file)?);
+        Ok(Arc::new(Self { chain_file, key_file, in_use }))
+    }
+
+    /// Reads the files again, and logs the outcome under the name of the port. Unusable files change nothing.
+    pub async fn reload(self: &Arc<Self>, port: &'static str) {
+        let this = Arc::clone(self);
+        let read = tokio::task::spawn_blocking(move || Loaded::from_files(&this.chain_file, &this.key_file));
+        let why = match read.await {
+            Ok(Ok(new)) if new.has_expired() => "it has expired",
+            Ok(Ok(new)) => {
+                *locked(&self.in_use) = new;
+                tracing::info!(port, "the certificate was reloaded");
+                return;
+            }
+            Ok(Err(NodeRefusal::GatewayTls { fault, .. })) => match fault.as_str() {
+                "certificate" => "its file holds no certificate in PEM format",
+                "key" => "its key's file holds no private key in PEM format",
+                _ => "the key does not match it, or is of an unusable type",
+            },
+            Ok(Err(_)) | Err(_) => "its file or its key's file can't be read",
+        };
+        tracing::error!(port, why, "the new certificate is refused, and the old one stays in use");
+    }
+
+    /// The SHA-256 of the certificate in use.
+    #[must_use]
+    pub fn hash(&self) -> [u8; 32] {
+        sha256(&[&locked(&self.in_use).own])
+    }
+}
+
+/// Makes a server's side of the TLS handshake, if the port has a certificate. The caller limits its time.
+///
+/// # Errors
+/// If the handshake fails.
+pub async fn accept(certificate: Option<&Certificate>, stream: impl Stream + 'static) -> io::Result<Box<dyn Stream>> {
+    let config = certificate.map(|certificate| Arc::clone(&locked(&certificate.in_use).config));
+    Ok(match config {
+        Some(config) => Box::new(TlsAcceptor::from(config).accept(stream).await?),
+        None => Box::new(stream),
+    })
+}
+
+impl Loaded {
+    fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
+        let read = |path: &Path| {
+            let failed = |error: io::Error| NodeRefusal::HomeIo { path: shown(path), detail: error.to_string() };
+            std::fs::read(path).map(Zeroizing::new).map_err(failed)
+        };
+        let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls { path: shown(path), fault: fault.into() };
+        let all = CertificateDer::pem_slice_iter(&read(chain)?).collect::<Result<Vec<_>, _>>().unwrap_or_default();
+        let own = all.first().cloned().ok_or_else(|| unusable(chain, "certificate"))?;
+        let secret = PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
+        let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
+            .with_safe_default_protocol_versions()
+            .and_then(|config| config.with_no_client_auth().with_single_cert(all, secret))
+            .map_err(|_| unusable(key, "other"))?;
+        Ok(Self { config: Arc::new(config), own })
+    }
+
+    /// A verifier looks at the dates before it looks for the issuer, so it needs no roots for this.
+    fn has_expired(&self) -> bool {
+        let verified = ParsedCertificate::try_from(&self.own).and_then(|own| {
+            verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], UnixTime::now(), &[])
+        });
+        matches!(
+            verified,
+            Err(rustls::Error::InvalidCertificate(CertificateError::Expired | CertificateError::ExpiredContext { .. }))
+        )
+    }
+}

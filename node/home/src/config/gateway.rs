@@ -1,0 +1,62 @@
+//! Carries the table `[gateway]` of the settings through a backup.
+//!
+//! The certificate and its key are not in the backup, since a thief of it could then pose as the gateway.
+
+use std::path::Path;
+
+use allod_core::failure::Failure;
+use serde::de::IgnoredAny;
+
+use super::{GATEWAY_EXAMPLE, GatewaySettings, edit};
+
+impl GatewaySettings {
+    /// The lines of the table, or none if nothing is set.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        // Only a path that is not UTF-8 can't be written, and no settings file holds one.
+        if *self == Self::default() { String::new() } else { toml::to_string(self).unwrap_or_default() }
+    }
+
+    /// Adds a backup's lines to the settings of a new home. If the certificate or its key is not on this machine, the
+    /// address becomes a comment, since the node would not start and so would hear no revocation.
+    pub fn restore(home: &Path, lines: &str) -> Result<(), Failure> {
+        let found = toml::from_str::<Self>(lines).ok().filter(|found| *found != Self::default());
+        let Some(mut gateway) = found else { return Ok(()) };
+        let lacks_a_file = gateway.tls_cert.iter().chain(&gateway.tls_key).any(|file| !home.join(file).exists());
+        let off = gateway.address.take_if(|_| lacks_a_file);
+        let off = off.map(|address| format!("# address = {}\n", super::quoted(&address))).unwrap_or_default();
+        edit(home, |text, _: IgnoredAny| {
+            *text = format!("{}\n[gateway]\n{off}{}", text.replace(GATEWAY_EXAMPLE, ""), gateway.to_text());
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use allod_core::kind::KindWord;
+
+    use super::*;
+    use crate::config::{FILE, Settings};
+
+    #[test]
+    fn a_restored_gateway_is_on_unless_its_certificate_is_missing() {
+        let before: GatewaySettings =
+            toml::from_str("address = '0.0.0.0:8400'\ntls_cert = 'a.crt'\ntls_key = 'a.key'\nprivate_webhooks = true")
+                .unwrap();
+        for has_files in [true, false] {
+            let home = tempfile::tempdir().unwrap();
+            let home = home.path();
+            Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1).write(home).unwrap();
+            for file in ["a.crt", "a.key"].iter().filter(|_| has_files) {
+                fs::write(home.join(file), "").unwrap();
+            }
+            GatewaySettings::restore(home, &before.to_text()).unwrap();
+            assert_eq!(Settings::load(home).unwrap().gateway.address.is_some(), has_files);
+            let text = fs::read_to_string(home.join(FILE)).unwrap();
+            fs::write(home.join(FILE), text.replace("# address", "address")).unwrap();
+            assert_eq!(Settings::load(home).unwrap().gateway, before);
+        }
+    }
+}

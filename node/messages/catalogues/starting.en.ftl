@@ -1,0 +1,5 @@
+## What a large company’s screens say while its customers are being read after a start.
+
+starting-title = Allod is still reading your customers.
+starting-today = Until it is done, things that need your attention may be missing here. Your customers and programs are already being served.
+starting-table = Until it is done, customers may be missing from this list and from the search.

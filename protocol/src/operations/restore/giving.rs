@@ -1,0 +1,44 @@
+//! Decides whether a restored company's gifts and loans to a customer go on without a command for that customer.
+//!
+//! They do once the company has approved that in its review, and the customer has answered the restore. A restored side
+//! can't judge another's restore (`claim.rs`), so a customer who may be a thief with her backup is left to the owner.
+
+use crate::{
+    peer::{
+        incarnation::Incarnation,
+        log,
+        relationship::Relationship,
+        unreviewed::{Giving, Unreviewed},
+    },
+    step::{command::PeerState, store::StoreResult, tx::Tx},
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Turn {
+    Unreviewed,
+    /// It is approved, and the customer has not answered yet.
+    Unheard,
+    GoesOn,
+    /// Nothing is on hold, or only `resume` ends that.
+    ByHand,
+}
+
+impl Turn {
+    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+        if peer.state != PeerState::Restored {
+            return Ok(Self::ByHand);
+        }
+        Ok(match (Unreviewed::of(tx)?.giving, Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted)) {
+            (Giving::Unreviewed, _) => Self::Unreviewed,
+            (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
+            (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
+            _ => Self::ByHand,
+        })
+    }
+}
+
+/// Whether the peer began its log because of ours. One that comes from a backup itself began it without knowing ours.
+fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let (ours, first) = (log::own(tx, peer)?.log, log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?);
+    Ok(first.is_some_and(|first| first.acknowledged.log == ours))
+}

@@ -1,0 +1,290 @@
+//! A company's listings, read for a few customers in each step, so that no revocation waits behind one.
+
+use std::{collections::BTreeSet, fmt::Debug};
+
+use super::{access_among, check::verify_logs, entries_since, entry_cursor, grant_views, latest::latest, untold};
+use crate::{
+    model::{id::RelationshipId, path::FieldPath, time::Timestamp},
+    peer::{case::Case, log, relationship::Relationship},
+    sharing::{ask::Ask, grant::Grant, usage},
+    step::{
+        command::{self, AskDirection, AskView, Direction, EntryView, GrantView, Output, UsedView, VerifiedView},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+};
+
+/// The rows of each leading table that decide whom a step reads. It reads all rows of these customers.
+const LEADING_ROWS: usize = 100;
+/// A step that reads logs ends with the customer who takes it beyond so many entries. Checking them takes 50 ms.
+const ENTRIES_MAX: u64 = 500;
+
+/// A listing that can be read customer by customer.
+pub trait Stepwise: Clone + Debug + Send + Sync + 'static {
+    type Item: Output;
+    /// The other tables of which it reads a few rows for each customer.
+    const FETCHED: &[Table];
+    const READS_LOGS: bool = false;
+
+    /// Only customers who have a row in one of these tables are read.
+    fn leading(&self) -> &'static [Table] {
+        &[Table::Relationships]
+    }
+
+    /// The items of one customer.
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>>;
+}
+
+/// An item of a listing that has pages. Those of one customer come oldest first.
+#[derive(Debug)]
+pub struct Dated<T> {
+    pub at: Timestamp,
+    pub cursor: String,
+    pub item: T,
+}
+
+/// Reads the next customers of a listing, in the order of their ids.
+#[derive(Debug)]
+pub struct Step<L> {
+    pub listing: L,
+    pub after: Option<RelationshipId>,
+}
+
+/// What one step has read.
+#[derive(Debug)]
+pub struct Part<T> {
+    pub items: Vec<(RelationshipId, T)>,
+    /// The `after` of the next step, unless this was the last.
+    pub next: Option<RelationshipId>,
+}
+
+impl<L: Stepwise> Task for Step<L> {
+    type Output = Part<L::Item>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let (ids, mut next) = next_customers(tx, self.listing.leading(), self.after)?;
+        tx.prefetch(L::FETCHED.iter().copied().chain([Table::Relationships]), ids.iter().copied())?;
+        let (mut peers, mut entries) = (Vec::new(), 0);
+        for id in ids {
+            let Some(peer) = Relationship::find(tx, id)? else { continue };
+            if L::READS_LOGS {
+                entries += log::own(tx, &peer)?.next + log::theirs(tx, &peer)?.next;
+            }
+            peers.push(peer);
+            if entries > ENTRIES_MAX {
+                next = Some(id);
+                break;
+            }
+        }
+        if L::READS_LOGS {
+            fetch_logs(tx, &peers)?;
+        }
+        let mut items = Vec::new();
+        for peer in &peers {
+            items.extend(self.listing.of(tx, peer)?.into_iter().map(|item| (peer.id, item)));
+        }
+        Ok(Part { items, next })
+    }
+}
+
+/// The next customers who have a row in one of these tables, and the last of them if more may follow.
+fn next_customers(
+    tx: &Tx<'_>,
+    tables: &[Table],
+    after: Option<RelationshipId>,
+) -> StoreResult<(BTreeSet<RelationshipId>, Option<RelationshipId>)> {
+    let (mut ids, mut last) = (BTreeSet::new(), None);
+    for table in tables.iter().copied().map(Key::table) {
+        let behind_all = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
+        let rows = tx.scan_raw(&table, behind_all.as_ref(), LEADING_ROWS)?;
+        let found = Vec::from_iter(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))));
+        last = found.get(LEADING_ROWS - 1).copied().into_iter().chain(last).min();
+        ids.extend(found);
+    }
+    // A table whose page was full may have rows of the later ones too.
+    ids.retain(|id| last.is_none_or(|last| *id <= last));
+    Ok((ids, last))
+}
+
+/// Fetches logs from a remote store: the short ones together, and each long one with a read of its own.
+fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
+    const ROWS_MAX: usize = 512;
+    if !tx.is_remote() {
+        return Ok(());
+    }
+    let logs = peers.iter().flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));
+    let (logs, tables) = (Vec::from_iter(logs), [Table::Entries, Table::EntryKeys]);
+    tx.prefetch(tables, logs.iter().copied())?;
+    for table in tables {
+        logs.iter().try_for_each(|log| tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX).map(drop))?;
+    }
+    Ok(())
+}
+
+/// Whether there are more relationships than this.
+#[derive(Debug)]
+pub struct HasMorePeers(pub usize);
+
+impl Task for HasMorePeers {
+    type Output = bool;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
+        Ok(tx.count_up_to(&Key::table(Table::Relationships), self.0 + 1)? > self.0)
+    }
+}
+
+/// The grants in one direction, or in both.
+#[derive(Clone, Debug)]
+pub struct Grants(pub Option<Direction>);
+
+impl Stepwise for Grants {
+    type Item = Dated<GrantView>;
+    const FETCHED: &[Table] = &[Table::TheirLogs, Table::Suspended];
+
+    fn leading(&self) -> &'static [Table] {
+        &[Table::Grants, Table::EndedGrants]
+    }
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        let mut grants = Grant::with(tx, peer.id)?;
+        grants.retain(|grant| self.0.is_none_or(|wanted| wanted == grant.direction));
+        grants.sort_by_key(|grant| (grant.not_before, grant.id));
+        let both = grants.iter().zip(grant_views(tx, &grants)?);
+        Ok(both.map(|(grant, item)| Dated { at: grant.not_before, cursor: grant.shown.long(), item }).collect())
+    }
+}
+
+/// The grants under which a field is or was lent.
+#[derive(Clone, Debug)]
+pub struct Access(pub FieldPath);
+
+impl Stepwise for Access {
+    type Item = GrantView;
+    const FETCHED: &[Table] = Grants::FETCHED;
+
+    fn leading(&self) -> &'static [Table] {
+        Grants(None).leading()
+    }
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<GrantView>> {
+        Ok(access_among(tx, &self.0, &Grant::with(tx, peer.id)?)?)
+    }
+}
+
+/// The asks, as [`super::Asks`] chooses them.
+#[derive(Clone, Debug)]
+pub struct Asks {
+    pub direction: Option<AskDirection>,
+    pub only_open: bool,
+}
+
+impl Stepwise for Asks {
+    type Item = Dated<AskView>;
+    const FETCHED: &[Table] = &[];
+
+    fn leading(&self) -> &'static [Table] {
+        if self.only_open { &[Table::Asks] } else { &[Table::Asks, Table::EndedAsks] }
+    }
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        let mut asks = if self.only_open { Ask::open_with(tx, peer.id)? } else { Ask::with(tx, peer.id)? };
+        asks.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
+        asks.sort_by_key(|ask| (ask.at, ask.id));
+        let dated = |ask: Ask| Dated {
+            at: ask.at,
+            cursor: ask.shown.long(),
+            item: ask.shown_in(peer.state).view(&peer.petname),
+        };
+        Ok(asks.into_iter().map(dated).collect())
+    }
+}
+
+/// The uses since a time, or all.
+#[derive(Clone, Debug)]
+pub struct Used(pub Option<Timestamp>);
+
+impl Stepwise for Used {
+    type Item = Dated<UsedView>;
+    const FETCHED: &[Table] = &[Table::Grants, Table::EndedGrants];
+
+    fn leading(&self) -> &'static [Table] {
+        &[Table::UseReports]
+    }
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        let uses = usage::list(tx, peer, None)?.into_iter().enumerate().filter(|(_, used)| Some(used.at) >= self.0);
+        let id = peer.id.long();
+        Ok(uses.map(|(place, item)| Dated { at: item.at, cursor: format!("{id}:{place}"), item }).collect())
+    }
+}
+
+/// The entries since a time, or all.
+#[derive(Clone, Debug)]
+pub struct Log(pub Option<Timestamp>);
+
+impl Stepwise for Log {
+    type Item = Dated<EntryView>;
+    const FETCHED: &[Table] = &[
+        Table::OwnLogs,
+        Table::TheirLogs,
+        Table::Incarnations,
+        Table::Grants,
+        Table::EndedGrants,
+        Table::Asks,
+        Table::EndedAsks,
+        Table::UseReports,
+    ];
+    const READS_LOGS: bool = true;
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        let entries = entries_since(tx, std::slice::from_ref(peer), self.0)?;
+        Ok(entries.into_iter().map(|item| Dated { at: item.at, cursor: entry_cursor(&item), item }).collect())
+    }
+}
+
+/// So many of each customer's newest entries, as [`super::Latest`] chooses them.
+#[derive(Clone, Debug)]
+pub struct Latest(pub usize);
+
+impl Stepwise for Latest {
+    type Item = EntryView;
+    const FETCHED: &[Table] = Log::FETCHED;
+    const READS_LOGS: bool = true;
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<EntryView>> {
+        latest(tx, std::slice::from_ref(peer), 0, self.0)
+    }
+}
+
+/// What checking each customer's logs finds.
+#[derive(Clone, Debug)]
+pub struct Verify;
+
+impl Stepwise for Verify {
+    type Item = VerifiedView;
+    const FETCHED: &[Table] = &[Table::OwnLogs, Table::TheirLogs, Table::Incarnations];
+    const READS_LOGS: bool = true;
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<VerifiedView>> {
+        Ok(vec![verify_logs(tx, std::slice::from_ref(peer))?])
+    }
+}
+
+/// The customers who have not heard that something was taken back, each with their petname.
+#[derive(Clone, Debug)]
+pub struct Untold;
+
+impl Stepwise for Untold {
+    type Item = (String, command::Untold);
+    const FETCHED: &[Table] = &[Table::OwnLogs, Table::Overdue];
+
+    fn leading(&self) -> &'static [Table] {
+        Grants(None).leading()
+    }
+
+    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        Ok(Vec::from_iter(untold(tx, peer)?.map(|untold| (peer.petname.clone(), untold))))
+    }
+}

@@ -1,0 +1,235 @@
+//! Remembers for a day which calls of a company's programs have changed something, so that none does so twice.
+//!
+//! A call's row is written in the very step that makes its change, so no crash parts the two. Its answer is added in a
+//! later step. A row holds no part of the request, and the gateway takes whatever is personal out of the answer.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{codec::Coded, id::RelationshipId, time::Timestamp},
+    sharing::feed::{Cursor, Head, Listed},
+    step::{
+        store::StoreResult,
+        table::{Key, Table},
+        task::{Rider, Task},
+        tx::{StepResult, Tx},
+    },
+};
+
+/// How long a call is remembered.
+const KEPT_FOR: Duration = Duration::from_secs(86_400);
+/// The room for one key's calls on one shard. It holds half a million, and no key can use up another's.
+const KEY_MAX_BYTES: u64 = 256 << 20;
+/// What a call takes without its answer, with its place in the order.
+const ROW_BYTES: u64 = 256;
+/// Calls that one step forgets. Each takes up to three writes.
+const SWEPT_AT_ONCE: usize = 256;
+
+/// One call that its program may repeat.
+#[derive(Clone, Copy, Debug)]
+pub struct Claim {
+    /// The id of the API key.
+    pub key: [u8; 16],
+    /// A digest of the name that the program gave the call.
+    pub id: [u8; 16],
+    /// A digest of what it asks.
+    pub request: [u8; 32],
+}
+
+#[derive(Serialize, Deserialize)]
+struct Row {
+    key: [u8; 16],
+    request: [u8; 32],
+    until: Timestamp,
+    feed: Cursor,
+    answer: Option<String>,
+}
+
+impl Coded for Row {}
+
+/// The bytes that the calls of one key take.
+#[derive(Default, Serialize, Deserialize)]
+struct Taken(u64);
+
+impl Coded for Taken {}
+
+impl Taken {
+    fn change(tx: &mut Tx<'_>, key: [u8; 16], change: impl FnOnce(u64) -> u64) -> StoreResult<()> {
+        let place = Key::calls_taken(key);
+        match change(tx.get::<Self>(&place)?.unwrap_or_default().0) {
+            0 => tx.delete(&place),
+            bytes => tx.put(&place, &Self(bytes)),
+        }
+        Ok(())
+    }
+}
+
+impl Row {
+    fn size_bytes(&self) -> u64 {
+        ROW_BYTES + self.answer.as_ref().map_or(0, |answer| answer.len() as u64)
+    }
+
+    fn remove(self, tx: &mut Tx<'_>, id: [u8; 16]) -> StoreResult<()> {
+        tx.delete(&Key::call(id));
+        tx.delete(&Key::call_end(self.until, id));
+        Taken::change(tx, self.key, |bytes| bytes.saturating_sub(self.size_bytes()))
+    }
+}
+
+impl Claim {
+    /// Its row, which is written first if there is none.
+    fn stored(&self, tx: &mut Tx<'_>) -> StepResult<Row> {
+        match tx.get::<Row>(&Key::call(self.id))? {
+            Some(row) if tx.wall() < row.until => return Ok(row),
+            Some(old) => old.remove(tx, self.id)?,
+            None => {}
+        }
+        let (until, feed) = (tx.wall().after(KEPT_FOR), Head::find(tx)?.unwrap_or_default().last);
+        let row = Row { key: self.key, request: self.request, until, feed, answer: None };
+        tx.put(&Key::call(self.id), &row);
+        tx.put_raw(&Key::call_end(until, self.id), Vec::new());
+        Taken::change(tx, self.key, |bytes| bytes + ROW_BYTES)?;
+        Ok(row)
+    }
+}
+
+impl Rider for Claim {
+    fn write(&self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.stored(tx).map(drop)
+    }
+}
+
+/// What is known of a call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Found {
+    /// It has changed nothing so far.
+    New,
+    /// The same, but its key has no room for another.
+    Full,
+    /// Another request had this name.
+    Other,
+    /// It was carried out when the feed ended at `feed`. The answer is absent if a crash or a failure came before it.
+    Done { feed: Cursor, answer: Option<String> },
+}
+
+/// Looks a call up, and writes nothing.
+#[derive(Debug)]
+pub struct Find(pub Claim);
+
+impl Task for Find {
+    type Output = Found;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Found> {
+        Ok(match tx.get::<Row>(&Key::call(self.0.id))?.filter(|row| tx.wall() < row.until) {
+            Some(row) if row.request != self.0.request => Found::Other,
+            Some(Row { feed, answer, .. }) => Found::Done { feed, answer },
+            None => match tx.get::<Taken>(&Key::calls_taken(self.0.key))? {
+                Some(Taken(KEY_MAX_BYTES..)) => Found::Full,
+                _ => Found::New,
+            },
+        })
+    }
+}
+
+/// Stores a call's answer, unless it has one. Its output is the answer that counts.
+#[derive(Debug)]
+pub struct KeepAnswer(pub Claim, pub String);
+
+impl Task for KeepAnswer {
+    type Output = String;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<String> {
+        let Self(claim, answer) = self;
+        let row = claim.stored(tx)?;
+        if let Some(first) = row.answer {
+            return Ok(first);
+        }
+        Taken::change(tx, claim.key, |bytes| bytes + answer.len() as u64)?;
+        tx.put(&Key::call(claim.id), &Row { answer: Some(answer.clone()), ..row });
+        Ok(answer)
+    }
+}
+
+/// Whether the feed has listed a customer since it ended at this cursor.
+#[derive(Debug)]
+pub struct HasChanged(pub RelationshipId, pub Cursor);
+
+impl Task for HasChanged {
+    type Output = bool;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
+        let listed = tx.get::<Listed>(&Key::listed(self.0))?;
+        Ok(!Head::of(tx)?.knows(self.1) || listed.is_none_or(|listed| listed.position > self.1.position))
+    }
+}
+
+/// Removes some calls whose day is over. Its output says whether there may be more.
+#[derive(Debug)]
+pub struct Sweep;
+
+impl Task for Sweep {
+    type Output = bool;
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
+        let mut ends = tx.scan_raw(&Key::table(Table::CallEnds), None, SWEPT_AT_ONCE)?;
+        ends.retain(|(end, _)| end.number(1) <= tx.wall().as_millis());
+        tx.prefetch([Table::Calls], ends.iter().map(|(end, _)| end.last_id()))?;
+        for (end, _) in &ends {
+            tx.delete(end);
+            if let Some(row) = tx.get::<Row>(&Key::call(end.last_id()))? {
+                row.remove(tx, end.last_id())?;
+            }
+        }
+        Ok(ends.len() == SWEPT_AT_ONCE)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
+
+    fn claim(key: u8, id: u8) -> Claim {
+        Claim { key: [key; 16], id: [id; 16], request: [0; 32] }
+    }
+
+    fn find(tx: &mut Tx<'_>, claim: Claim) -> Found {
+        Find(claim).run(tx).unwrap()
+    }
+
+    #[test]
+    fn a_call_keeps_its_first_answer_for_a_day_and_then_leaves_no_row() {
+        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
+            let (one, feed) = (claim(1, 1), Head::find(tx).unwrap().unwrap_or_default().last);
+            one.write(tx).unwrap();
+            assert_eq!(find(tx, one), Found::Done { feed, answer: None });
+            assert_eq!(find(tx, Claim { request: [1; 32], ..one }), Found::Other);
+            assert_eq!(["a", "b"].map(|answer| KeepAnswer(one, answer.into()).run(tx).unwrap()), ["a", "a"]);
+            claim(1, 2).write(tx).unwrap();
+
+            // The name is used again before the sweep comes.
+            tx.now.wall = tx.wall().after(KEPT_FOR);
+            assert_eq!(find(tx, one), Found::New);
+            one.write(tx).unwrap();
+            Sweep.run(tx).unwrap();
+            assert_eq!(find(tx, one), Found::Done { feed, answer: None });
+            tx.now.wall = tx.wall().after(KEPT_FOR);
+            Sweep.run(tx).unwrap();
+            assert_eq!([Table::Calls, Table::CallEnds].map(|table| tx.has_any(&table.into()).unwrap()), [false; 2]);
+        });
+    }
+
+    #[test]
+    fn a_key_without_room_forgets_no_call_and_stops_no_other_key() {
+        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
+            Taken::change(tx, [1; 16], |_| KEY_MAX_BYTES - ROW_BYTES).unwrap();
+            assert_eq!(find(tx, claim(1, 1)), Found::New);
+            claim(1, 1).write(tx).unwrap();
+            assert!(matches!(find(tx, claim(1, 1)), Found::Done { .. }));
+            assert_eq!([find(tx, claim(1, 2)), find(tx, claim(2, 3))], [Found::Full, Found::New]);
+        });
+    }
+}

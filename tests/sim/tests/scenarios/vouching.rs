@@ -1,0 +1,272 @@
+//! Tests in which a restored company publishes the key of its restore, and in which a thief tries to profit from that.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::limits::{RESTORE_LOOK_EVERY, RESTORE_PAUSE},
+    peer::{
+        domain::{self, Checked, Found, Listed, Ours},
+        restore_key::{self, Due, Looked},
+    },
+    step::{command::PeerState, store::Batch},
+};
+use allod_sim::{World, disk::SimDisk, network::NodeId};
+
+use super::restoring::lent;
+
+const CITY: &str = "contact/me/city";
+const PHONE: &str = "contact/me/phone";
+const SITE: &str = "shop.example";
+/// Long enough for every node to dial twice.
+const A_WHILE: Duration = Duration::from_secs(800);
+const TEN_MINUTES: Duration = Duration::from_secs(600);
+
+/// The keys of restores that each domain's file names.
+type Files = [(&'static str, Vec<[u8; 32]>)];
+
+/// A backup as the program writes it.
+fn backup(world: &World, node: NodeId) -> SimDisk {
+    let (mut disk, mut left_out) = (world.nodes[node.0].disk.clone(), Batch::new());
+    disk.rows().keys().filter(|key| restore_key::stays_home(key)).for_each(|key| left_out.delete(key.clone()));
+    disk.commit(&left_out).unwrap();
+    disk
+}
+
+fn proves(world: &mut World, company: NodeId, site: &str, customer: NodeId) {
+    world.done(company, Ours::Prove(site.to_owned()));
+    world.run_for(A_WHILE);
+    let check = world.done(customer, domain::Due(None)).expect("it names a domain");
+    assert_eq!(check.claim.domain, site);
+    world.done(customer, Checked(check, Found::Named, Listed::default()));
+}
+
+fn proven(seed: u64) -> (World, NodeId, NodeId) {
+    let (mut world, alice, shop, _) = lent(seed);
+    proves(&mut world, shop, SITE, alice);
+    (world, alice, shop)
+}
+
+fn keys_of(world: &World, node: NodeId) -> Vec<[u8; 32]> {
+    world.inspect(node, |tx| restore_key::recent(tx).unwrap().iter().map(|restore| restore.key).collect())
+}
+
+/// Lets time pass while a node reads these files as its daemon would. Returns how often it did.
+fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> usize {
+    let (mut left, mut count) = (span, 0);
+    while !left.is_zero() {
+        match world.would_answer(node, Due).unwrap() {
+            Some(look) if look.wait.is_zero() => {
+                let is_named = files.iter().any(|(site, keys)| *site == look.domain && keys.contains(&look.key));
+                world.done(node, Looked { look, is_named });
+                count += 1;
+            }
+            next => {
+                let wait = next.map_or(left / 8, |look| look.wait).max(Duration::from_secs(1)).min(left);
+                world.run_for(wait);
+                left -= wait;
+            }
+        }
+    }
+    count
+}
+
+fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
+    let thief = world.vendor("thief");
+    world.put_back(thief, stolen);
+    world.run_for(A_WHILE);
+    thief
+}
+
+fn doubts(world: &mut World, node: NodeId, peer: NodeId) -> Vec<&'static str> {
+    world.peer(node, peer).doubts.iter().map(|doubt| doubt.id).collect()
+}
+
+/// Checks that the thief is let in, and that he reads nothing for as long as he would without any file.
+fn gains_nothing(world: &mut World, (alice, shop): (NodeId, NodeId), thief: NodeId, files: &Files) {
+    world.set(alice, CITY, "Lyon");
+    looks_for(world, alice, RESTORE_PAUSE - 8 * A_WHILE, files);
+    assert_eq!(doubts(world, alice, shop), ["doubt-paused"]);
+    assert_eq!(doubts(world, thief, alice), ["doubt-we-are-paused"]);
+    assert_eq!(world.peek(thief, alice, CITY), None);
+}
+
+#[test]
+fn a_published_key_ends_the_pause_within_ten_minutes_and_brings_back_nothing_that_was_taken_back() {
+    let (mut world, alice, shop) = proven(5_400);
+    world.set(alice, PHONE, "1");
+    let taken = world.grant(alice, shop, [PHONE]);
+    world.settle();
+    let yesterday = backup(&world, shop);
+    world.revoke(alice, &taken);
+    world.set(alice, CITY, "Lyon");
+    world.settle();
+    world.put_back(shop, yesterday);
+    world.run_for(A_WHILE);
+
+    let looks = looks_for(&mut world, alice, Duration::from_secs(5 * 3_600), &[(SITE, Vec::new())]);
+    let fewest = 5 * 3_600 / usize::try_from(RESTORE_LOOK_EVERY.as_secs()).unwrap();
+    assert!((fewest..2 * fewest + 8).contains(&looks), "{looks}");
+    assert_eq!(world.peek(shop, alice, CITY), None);
+    assert_eq!(world.peer(alice, shop).restore_check.unwrap().confirmed, None);
+
+    let files = [(SITE, keys_of(&world, shop))];
+    assert_eq!(looks_for(&mut world, alice, TEN_MINUTES, &files), 1);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(world.peek(shop, alice, PHONE), None);
+    assert!(doubts(&mut world, alice, shop).is_empty() && doubts(&mut world, shop, alice).is_empty());
+    let check = world.peer(alice, shop).restore_check.unwrap();
+    assert!(check.domain == SITE && check.confirmed.is_some());
+    world.verify(alice);
+}
+
+#[test]
+fn one_key_serves_all_customers_of_a_restore() {
+    let mut world = World::seeded(5_401);
+    let shop = world.vendor("shop");
+    // They fill more than one page of the restore.
+    let customers = Vec::from_iter((0..10).map(|number| world.person(&format!("customer{number}"))));
+    for customer in &customers {
+        world.pair(shop, *customer);
+        world.set(*customer, CITY, "Paris");
+        world.grant(*customer, shop, [CITY]);
+        proves(&mut world, shop, SITE, *customer);
+    }
+    world.put_back(shop, backup(&world, shop));
+    world.run_for(A_WHILE);
+    let files = [(SITE, keys_of(&world, shop))];
+    assert_eq!(files[0].1.len(), 1);
+    for customer in customers {
+        looks_for(&mut world, customer, TEN_MINUTES, &files);
+        assert_eq!(world.text(shop, customer, CITY), "Paris");
+    }
+}
+
+#[test]
+fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
+    for replays in [false, true] {
+        let (mut world, alice, shop) = proven(5_402);
+        let (stolen, thief) = (backup(&world, shop), world.vendor("thief"));
+        world.stop(shop);
+        world.stop(thief);
+        world.restore(shop, stolen.clone());
+        world.restore(thief, stolen);
+        if replays {
+            let mut signatures = Batch::new();
+            let rows = world.nodes[shop.0].disk.rows().iter().filter(|(key, _)| restore_key::stays_home(key));
+            rows.for_each(|(key, value)| signatures.put(key.clone(), value.clone()));
+            assert_eq!(signatures.len(), 1);
+            world.nodes[thief.0].disk.commit(&signatures).unwrap();
+        }
+        world.start(thief);
+        let files = [(SITE, keys_of(&world, shop))];
+        gains_nothing(&mut world, (alice, shop), thief, &files);
+    }
+}
+
+#[test]
+fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_published() {
+    for restores in [false, true] {
+        let (mut world, alice, shop) = proven(5_403);
+        world.stop(alice);
+        world.put_back(shop, backup(&world, shop));
+        world.run_for(A_WHILE);
+        let (files, stolen) = ([(SITE, keys_of(&world, shop))], backup(&world, shop));
+        let thief = world.vendor("thief");
+        world.stop(shop);
+        world.stop(thief);
+        // Without a restore of his own he offers her the very log that the key has signed.
+        if restores {
+            world.restore(thief, stolen);
+        } else {
+            world.nodes[thief.0].disk = stolen;
+        }
+        world.start(alice);
+        world.start(thief);
+        gains_nothing(&mut world, (alice, shop), thief, &files);
+    }
+}
+
+#[test]
+fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
+    for had_one in [true, false] {
+        let (mut world, alice, shop, _) = lent(5_404);
+        if had_one {
+            proves(&mut world, shop, SITE, alice);
+        }
+        let stolen = backup(&world, shop);
+        world.stop(shop);
+        let thief = thief_with(&mut world, stolen);
+        proves(&mut world, thief, "thief.example", alice);
+        let files = [("thief.example", keys_of(&world, thief))];
+        looks_for(&mut world, alice, TEN_MINUTES, &files);
+        assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
+
+        world.put_back(thief, backup(&world, thief));
+        let files = [("thief.example", keys_of(&world, thief))];
+        gains_nothing(&mut world, (alice, shop), thief, &files);
+    }
+}
+
+#[test]
+fn a_domain_that_the_company_gave_up_confirms_nothing() {
+    let (mut world, alice, shop) = proven(5_405);
+    let stolen = backup(&world, shop);
+    world.done(shop, Ours::Remove);
+    world.run_for(A_WHILE);
+    world.stop(shop);
+    let thief = thief_with(&mut world, stolen);
+    let files = [(SITE, keys_of(&world, thief))];
+    gains_nothing(&mut world, (alice, shop), thief, &files);
+}
+
+#[test]
+fn a_file_that_was_fetched_for_the_true_shop_does_not_let_in_who_took_its_place_meanwhile() {
+    let (mut world, alice, shop) = proven(5_406);
+    let stolen = backup(&world, shop);
+    world.put_back(shop, stolen.clone());
+    world.run_for(A_WHILE);
+    let look = world.done(alice, Due).expect("the shop has signed");
+    world.stop(shop);
+    let thief = thief_with(&mut world, stolen);
+    world.done(alice, Looked { look, is_named: true });
+    gains_nothing(&mut world, (alice, shop), thief, &[]);
+}
+
+#[test]
+fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
+    for is_back_first in [true, false] {
+        let (mut world, alice, shop) = proven(5_407);
+        let stolen = backup(&world, shop);
+        world.stop(shop);
+        // This thief has the web site too.
+        let thief = thief_with(&mut world, stolen);
+        let files = [(SITE, keys_of(&world, thief))];
+        world.set(alice, CITY, "Lyon");
+        if is_back_first {
+            world.start(shop);
+        }
+        looks_for(&mut world, alice, TEN_MINUTES, &files);
+        assert_eq!(world.peek(thief, alice, CITY).is_none(), is_back_first);
+        if !is_back_first {
+            world.start(shop);
+            world.run_for(6 * A_WHILE);
+        }
+        assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
+        let frozen = world.peer(alice, shop);
+        assert_eq!((frozen.state, frozen.restore_check), (PeerState::Frozen, None));
+    }
+}
+
+#[test]
+fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
+    let (mut world, alice, shop) = proven(5_408);
+    world.put_back(shop, backup(&world, shop));
+    world.run_for(A_WHILE);
+    looks_for(&mut world, alice, A_WHILE, &[]);
+    let mut looks = 0;
+    for site in ["one.example", "two.example"].repeat(10) {
+        world.done(shop, Ours::Prove(site.to_owned()));
+        looks += looks_for(&mut world, alice, Duration::from_secs(5), &[]);
+    }
+    assert!(looks <= 1, "{looks}");
+}
