@@ -128,11 +128,11 @@ systems-webhook-fails = failing: { $status ->
     [0] no answer
    *[other] it answers { $status }
  }
-systems-webhook-moved = { $name } is now notified at this address.
-systems-webhook-overlap = Until { $until }, each webhook is also signed with the previous secret. Give your program the new one before then.
+systems-webhook-moved = { $name } is now notified at the address you entered.
+systems-webhook-overlap = For the next 24 hours, until { $until }, each webhook is also signed with the previous secret. Give your program the new one before then.
 systems-title = Webhooks
 systems-lead = Where Allod notifies your own programs that something has changed.
-systems-webhook-set = It has a webhook.
+systems-webhook-set = It has a webhook. Its address isn’t shown, because it may contain a secret.
 systems-webhook-none = It has no webhook.
 systems-webhook-failed = { $status ->
     [0] The last notification got no answer.

@@ -128,11 +128,11 @@ systems-webhook-fails = en échec : { $status ->
     [0] pas de réponse
    *[other] il répond { $status }
  }
-systems-webhook-moved = { $name } reçoit désormais ses notifications à cette adresse.
-systems-webhook-overlap = Chaque webhook est aussi signé avec l’ancien secret jusqu’à ce moment : { $until }. Donnez le nouveau à votre logiciel d’ici là.
+systems-webhook-moved = { $name } reçoit désormais ses notifications à l’adresse saisie.
+systems-webhook-overlap = Pendant 24 heures ({ $until } au plus tard), chaque webhook est aussi signé avec l’ancien secret. Donnez le nouveau à votre logiciel d’ici là.
 systems-title = Webhooks
 systems-lead = Où Allod prévient vos logiciels que quelque chose a changé.
-systems-webhook-set = Ce logiciel a un webhook.
+systems-webhook-set = Ce logiciel a un webhook. Son adresse n’est pas affichée, car elle peut contenir un secret.
 systems-webhook-none = Ce logiciel n’a pas de webhook.
 systems-webhook-failed = { $status ->
     [0] La dernière notification est restée sans réponse.

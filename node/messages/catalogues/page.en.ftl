@@ -477,6 +477,7 @@ page-doubt-we-are-replaced = { $peer } says another device has taken your place 
 page-doubt-we-are-contested = { $peer } has seen two devices claiming to be you, and has stopped sharing with both. Stop Allod on your old device. Disconnect, then connect again.
 page-doubt-we-have-a-rival = On { $at }, { $peer } saw a second device claiming to be you. That device has a copy of your data. If it’s yours, stop Allod on the one you no longer use. If not, disconnect and then connect again.
 page-doubt-we-are-paused = Because you restored your data, { $peer } won’t lend you anything until { $at }. You can wait, or tell { $peer } it was you.
+page-doubt-publish = If you had verified your website, publishing your new key there ends the pause for all customers who checked it.
 page-doubt-we-are-connected = { $peer } is still connected to another of your devices and won’t accept this one. Stop Allod on your old device. If it isn’t running there, tell { $peer }.
 page-doubt-we-need-a-yes = { $peer } needs to approve this backup of your data because it’s very old, has been restored too often or is in use elsewhere. Tell { $peer } it was you, and leave Allod running.
 page-doubt-yes = Yes, this is { $peer }
@@ -552,7 +553,7 @@ page-end-takes = { $count ->
        *[other] You’ll take back all { $count } details { $peer } has. It must delete its copies.
     }
 page-end-silence = { $peer } won’t be able to ask you for anything unless you connect again.
-page-end-lent-you = Anything { $peer } shared with you will be removed too.
+page-end-lent-you = Anything { $peer } lent you will be removed too. You keep what it gave you, such as invoices.
 page-end-do = Disconnect from { $peer }
 page-end-not = Stay connected
 page-ended = You and { $peer } are no longer connected.

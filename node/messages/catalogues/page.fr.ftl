@@ -476,6 +476,7 @@ page-doubt-we-are-replaced = { $peer } dit qu’un autre appareil a pris votre p
 page-doubt-we-are-contested = { $peer } a détecté deux appareils qui disent être vous, et ne partage plus rien avec eux. Arrêtez Allod sur votre ancien appareil. Mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-have-a-rival = Le { $at }, { $peer } a détecté un deuxième appareil qui disait être vous. Cet appareil a une copie de vos données. S’il est à vous, arrêtez Allod sur celui qui ne sert plus. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-are-paused = Comme vous avez restauré vos données, { $peer } ne vous prête rien jusqu’au { $at }. Attendez, ou dites à { $peer } que c’était bien vous.
+page-doubt-publish = Si votre site était vérifié, y publier votre nouvelle clé lève la pause de tous les clients qui l’avaient vérifié.
 page-doubt-we-are-connected = Un autre de vos appareils est encore relié à { $peer }, qui refuse donc celui-ci. Arrêtez Allod sur votre ancien appareil. S’il est déjà arrêté, prévenez { $peer }.
 page-doubt-we-need-a-yes = { $peer } doit accepter cette sauvegarde de vos données : elle est très ancienne, a été restaurée trop souvent, ou sert ailleurs. Dites à { $peer } que c’était bien vous, et laissez Allod tourner.
 page-doubt-yes = Oui, c’est bien { $peer }
@@ -547,7 +548,7 @@ page-end-takes = { $count ->
        *[other] Vous reprenez les { $count } informations que détient { $peer }. Elle doit supprimer ses copies.
     }
 page-end-silence = { $peer } ne peut plus rien vous demander, sauf si vous la reliez de nouveau.
-page-end-lent-you = Ce que vous a communiqué { $peer } disparaît aussi.
+page-end-lent-you = Ce que vous a prêté { $peer } disparaît aussi. Vous gardez ce qui vous a été donné, comme les factures.
 page-end-do = Mettre fin à la relation avec { $peer }
 page-end-not = Rester en relation
 page-ended = Vous n’êtes plus en relation avec { $peer }.

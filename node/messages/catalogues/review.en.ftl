@@ -17,11 +17,11 @@ review-waits = The restore needs your review. Until then, keys, counter codes, i
 review-systems = Customers won’t be told their data has been removed until you confirm which systems keep copies. { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists these: { $systems }.
-    } Add any that are missing with allod systems add or allod mirror set.
+    } Add any that are missing with allod systems add or allod mirror set. Webhooks wait too, and have the addresses and secrets they had in the backup: allod systems webhook changes them.
     .try = once the list is complete: allod review --approve { $id }
 review-key = The key { $name } ({ $scopes }) is turned off, because you may have removed it after the backup.
     .try = allod review --approve { $id }, or allod keys remove { $id }
-review-login = The login of { $name } is turned off, because you may have removed it after the backup.
+review-login = The login of { $name } is turned off, because you may have removed it after the backup. Signing in also needs allod staff open again.
     .try = allod review --approve { $id }, or allod staff remove { $name }
 review-code = The counter code ({ $made }) is turned off, because you may have withdrawn it after the backup.
     .try = allod review --approve { $id }, or allod code remove { $id }
@@ -31,7 +31,7 @@ review-gifts = Invoices, and anything else you give or lend customers, are on ho
     .try = allod review --approve { $id }
 review-all = Remove what shouldn’t come back, then approve the rest at once: allod review --approve { $id }
 review-back = Customers who are back since the restore: { $back } of { $count }.
-review-restore-lost = Customers who joined after that date need to connect again.
+review-restore-lost = Customers who joined after that date need to connect again. Later messages and invoices are no longer here, though customers keep theirs, so don’t reuse an invoice number.
 review-restore-off = Invoices and any mirror are on hold until your review. So are your keys ({ $keys }), counter codes ({ $codes }) and logins ({ $logins }). Create newer ones again.
 review-restore-gateway = The gateway will listen on { $address }, as before.
 review-restore-no-certificate = The gateway is off, because a backup doesn’t include its certificate and key.
@@ -46,24 +46,24 @@ review-restore-no-site = You have no verified website, so each customer pauses w
 ## The page.
 
 review-title = Review what was restored
-review-why = A backup doesn’t include changes you made later. Until you approve them, keys, counter codes and invoices stay on hold, and customers aren’t told their data has been removed.
+review-why = A backup doesn’t include changes you made later. Until you approve them, keys, logins, counter codes, invoices and any mirror stay on hold, and customers aren’t told their data has been removed.
 review-done = Everything has been reviewed
 review-page-systems = Systems that keep copies of customers’ data
 review-page-systems-how = { $count ->
         [0] The backup doesn’t list any.
        *[other] The backup lists { $systems }.
-    } If you connected a database or another program after the backup, reconnect it first.
+    } If you connected a database or another program after the backup, reconnect it first. If you changed a webhook’s address or secret, change it again in Settings.
 review-page-complete = The list is complete
 review-page-key = Key { $name }
 review-page-key-how = It allows: { $scopes }. If you removed it after the backup, remove it again.
 review-page-login = Login of { $name }
-review-page-login-how = Remove it if this person has left, or got a new password after the backup.
+review-page-login-how = Remove it if this person has left, or got a new password after the backup. To let employees sign in, also open the page to them again in Settings.
 review-page-code = Counter code ({ $made })
 review-page-code-how = Remove it if you withdrew it after the backup.
 review-page-mirror = Your database’s mirror
 review-page-mirror-how = Turn it on only if your old Allod has stopped for good. It’s emptied, and fills again as customers come back.
 review-page-gifts = Invoices, and what you lend customers
-review-page-gifts-how = They go out again to each customer as soon as they’re online. If you took something back after the backup and the customer was offline, take it back again first.
+review-page-gifts-how = They go out again to each customer as soon as they’re online. If you took something back after the backup and the customer was offline, take it back again first. Continue after the last invoice number you issued: Allod no longer knows the newest ones, and reusing one would change that customer’s invoice.
 review-page-all-how = Once you’ve removed what shouldn’t come back and reconnected any missing systems, you can approve the rest at once.
 review-page-all = Approve everything listed
 review-page-back = Customers back since the restore: { $back } of { $count }

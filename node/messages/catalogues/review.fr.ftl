@@ -17,11 +17,11 @@ review-waits = La restauration attend votre vérification. D’ici là, des clé
 review-systems = Aucun client ne reçoit de confirmation de suppression tant que vous n’avez pas confirmé quels systèmes gardent des copies. { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît ceux-ci : { $systems }.
-    } Ajoutez ceux qui manquent avec allod systems add ou allod mirror set.
+    } Ajoutez ceux qui manquent avec allod systems add ou allod mirror set. Les webhooks attendent aussi, avec les adresses et les secrets de la sauvegarde : allod systems webhook les change.
     .try = quand la liste est complète : allod review --approve { $id }
 review-key = La clé { $name } ({ $scopes }) est désactivée, car vous l’avez peut-être retirée après la sauvegarde.
     .try = allod review --approve { $id }, ou allod keys remove { $id }
-review-login = Le compte de { $name } est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
+review-login = Le compte de { $name } est désactivé, car vous l’avez peut-être retiré après la sauvegarde. Pour se connecter, il faut aussi refaire allod staff open.
     .try = allod review --approve { $id }, ou allod staff remove { $name }
 review-code = Le code de comptoir ({ $made }) est désactivé, car vous l’avez peut-être retiré après la sauvegarde.
     .try = allod review --approve { $id }, ou allod code remove { $id }
@@ -31,7 +31,7 @@ review-gifts = Les factures, et tout ce que vous donnez ou prêtez à vos client
     .try = allod review --approve { $id }
 review-all = Retirez ce qui ne doit pas revenir, puis approuvez tout le reste : allod review --approve { $id }
 review-back = Clients de retour depuis la restauration : { $back } sur { $count }.
-review-restore-lost = Les clients arrivés après cette date doivent se relier de nouveau.
+review-restore-lost = Les clients arrivés après cette date doivent se relier de nouveau. Les messages et les factures plus récents ne sont plus ici, mais vos clients les ont encore : ne réutilisez aucun numéro de facture.
 review-restore-off = Les factures et l’éventuel miroir attendent votre vérification, tout comme vos clés ({ $keys }), vos codes de comptoir ({ $codes }) et vos comptes ({ $logins }). Ceux créés après la sauvegarde sont à refaire.
 review-restore-gateway = La passerelle écoutera sur { $address }, comme avant.
 review-restore-no-certificate = La passerelle est désactivée, car une sauvegarde ne contient ni son certificat ni sa clé.
@@ -46,30 +46,30 @@ review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client
 ## The page.
 
 review-title = Vérifiez ce que la sauvegarde a rétabli
-review-why = Une sauvegarde ignore ce que vous avez changé ensuite. Tant que vous ne les avez pas approuvés, les clés, les codes de comptoir et les factures restent suspendus, et vos clients ne reçoivent pas de confirmation de suppression.
+review-why = Une sauvegarde ignore ce que vous avez changé ensuite. Tant que vous ne les avez pas approuvés, les clés, les comptes, les codes de comptoir, les factures et l’éventuel miroir restent suspendus, et vos clients ne reçoivent pas de confirmation de suppression.
 review-done = Tout est vérifié
 review-page-systems = Systèmes qui gardent des copies des données de vos clients
 review-page-systems-how = { $count ->
         [0] La sauvegarde n’en connaît aucun.
        *[other] La sauvegarde connaît { $systems }.
-    } Si vous avez relié ensuite une base de données ou un autre programme, reliez-le d’abord de nouveau.
+    } Si vous avez relié ensuite une base de données ou un autre programme, reliez-le d’abord de nouveau. Si vous avez changé l’adresse ou le secret d’un webhook, refaites-le dans les Réglages.
 review-page-complete = La liste est complète
 review-page-key = Clé { $name }
-review-page-key-how = Elle permet : { $scopes }. Retirez-la si vous l’aviez déjà fait après la sauvegarde.
+review-page-key-how = Elle permet : { $scopes }. Si vous l’aviez retirée après la sauvegarde, retirez-la de nouveau.
 review-page-login = Compte de { $name }
-review-page-login-how = Retirez-le si cette personne est partie, ou a reçu un nouveau mot de passe après la sauvegarde.
+review-page-login-how = Retirez-le si cette personne est partie, ou a reçu un nouveau mot de passe après la sauvegarde. Pour que le personnel puisse se connecter, rouvrez-lui aussi la page dans les Réglages.
 review-page-code = Code de comptoir ({ $made })
-review-page-code-how = Retirez-le si vous l’aviez déjà fait après la sauvegarde.
+review-page-code-how = Si vous l’aviez retiré après la sauvegarde, retirez-le de nouveau.
 review-page-mirror = Le miroir dans votre base de données
 review-page-mirror-how = Ne l’activez que si votre ancien Allod est arrêté pour de bon. Il est vidé, puis se remplit au retour de vos clients.
 review-page-gifts = Vos factures, et ce que vous prêtez à vos clients
-review-page-gifts-how = Chaque client les reçoit de nouveau dès qu’il est en ligne. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le d’abord de nouveau.
+review-page-gifts-how = Chaque client les reçoit de nouveau dès qu’il est en ligne. Si vous avez repris un prêt après la sauvegarde alors que le client était hors ligne, reprenez-le d’abord de nouveau. Continuez après votre dernier numéro de facture : Allod ne connaît plus les plus récents, et en réutiliser un modifierait la facture de ce client.
 review-page-all-how = Une fois retiré ce qui ne doit pas revenir, et reliés les systèmes qui manquent, vous pouvez approuver tout le reste en une fois.
 review-page-all = Approuver toute la liste
 review-page-back = Clients de retour depuis la restauration : { $back } sur { $count }
 review-back-soon = Votre nouvelle clé est publiée. Après votre vérification, ceux qui avaient vérifié votre site reviennent en quelques minutes dès qu’ils sont en ligne. Pour les autres, comptez trois jours.
 review-back-later = Après votre vérification, un client est de retour trois jours après le premier contact entre son Allod et le vôtre, ou plus tôt s’il lève la pause.
-review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, ses factures attendent que vous repreniez depuis sa page. Vérifiez d’abord qu’il s’agit bien de lui.
+review-back-by-hand = Si un client a lui aussi restauré une sauvegarde, ses factures attendent que vous leviez la pause sur sa page. Vérifiez d’abord qu’il s’agit bien de lui.
 review-publish = Publiez votre nouvelle clé sur votre site web
 review-publish-why = Elle prouve à vos clients que l’Allod restauré est bien le vôtre. Sans elle, ils suspendent leurs prêts pendant trois jours.
 review-page-turn-on = Activer

@@ -47,6 +47,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
                 @match doubt.id.as_str() {
                     DoubtJson::PAUSED => (yes("resume")),
                     DoubtJson::BACKUP_WAITS => (yes("accept-backup")),
+                    "doubt-we-are-paused" if context.is_company() => (paragraph("page-doubt-publish")),
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
                     _ => (link_line(path("end"), "page-doubt-end")),
                 }

@@ -148,7 +148,7 @@ pub fn begin(
         crate::exchanges::wishes::restored(&mut tx)?;
         if kind == NodeKind::Vendor {
             crate::operations::review::begin(&mut tx)?;
-            signer = Some(restore_key::draw(&mut tx));
+            signer = Some(restore_key::draw(&mut tx)?);
         }
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;

@@ -78,10 +78,13 @@ pub(crate) const SHARED: Sort = Sort {
 };
 
 /// Draws the key of a restore, and stores only its public half.
-pub(crate) fn draw(tx: &mut Tx<'_>) -> SigningIdentity {
+///
+/// The keys in the backup are dropped. Whoever made that backup chose them, and the company would publish them.
+pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
+    tx.delete_all(&Key::bucket_prefix(Table::Domains, 2))?;
     let signer = SigningIdentity::random(tx.rng);
     RestoreKey { key: signer.public().to_bytes(), at: tx.wall(), is_published: false }.save(tx);
-    signer
+    Ok(signer)
 }
 
 /// The keys that our domain's file should name, newest first.

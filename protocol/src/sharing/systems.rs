@@ -480,6 +480,8 @@ impl Task for AddKey {
 }
 
 /// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. It counts nobody.
+///
+/// It is refused until a restored company has reviewed its systems, since one may have been removed after the backup.
 #[derive(Debug)]
 pub struct Bells;
 
@@ -487,6 +489,9 @@ impl Task for Bells {
     type Output = (Cursor, Vec<Bell>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        if Unreviewed::of(tx)?.systems {
+            return Err(Refusal::SystemsUnreviewed {}.into());
+        }
         let mut behind = Vec::new();
         for system in System::all(tx)? {
             if system.webhook.is_some() && !feed::after(tx, system.done, 1)?.is_empty() {

@@ -24,6 +24,8 @@ impl GatewaySettings {
         let Some(mut gateway) = found else { return Ok(()) };
         let lacks_a_file = gateway.tls_cert.iter().chain(&gateway.tls_key).any(|file| !home.join(file).exists());
         let off = gateway.address.take_if(|_| lacks_a_file);
+        // A line break would end the comment.
+        let off = off.filter(|address| !address.contains(char::is_control));
         let off = off.map(|address| format!("# address = {}\n", super::quoted(&address))).unwrap_or_default();
         edit(home, |text, _: IgnoredAny| {
             *text = format!("{}\n[gateway]\n{off}{}", text.replace(GATEWAY_EXAMPLE, ""), gateway.to_text());
@@ -39,6 +41,14 @@ mod tests {
 
     use super::*;
     use crate::config::{FILE, Settings};
+
+    #[test]
+    fn an_address_with_line_breaks_writes_no_settings() {
+        let home = tempfile::tempdir().unwrap();
+        Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1).write(home.path()).unwrap();
+        GatewaySettings::restore(home.path(), "address = \"a\\nprivate_webhooks = true\\n#\"\ntls_cert = 'a'").unwrap();
+        assert!(!fs::read_to_string(home.path().join(FILE)).unwrap().contains("\nprivate_webhooks"));
+    }
 
     #[test]
     fn a_restored_gateway_is_on_unless_its_certificate_is_missing() {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_api::{CopyAccess, ListUntold, PeerJson, UntoldJson, UntoldPeerJson, Url};
+use allod_api::{CopyAccess, ListUntold, PeerJson, ShowPeer, UntoldJson, UntoldPeerJson, Url};
 use allod_client::ClientError;
 use allod_formats::time_text;
 use maud::{Markup, html};
@@ -22,7 +22,12 @@ fn title(peer: &str, untold: &UntoldJson) -> Markup {
     say(msg!("page-untold-title", peer, things))
 }
 
-fn line(peer: &str, untold: &UntoldJson) -> Markup {
+fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
+    let peer = view.peer.as_str();
+    // Such a company is not unreachable, and may have no copy left.
+    if view.unrecognised.is_some() {
+        return say_about("unrecognised-taken", peer);
+    }
     let (since, until) = (locale().since(untold.since.0), locale().until(time(&untold.readable_until)));
     say(msg!("page-untold-line", peer, since, until, reading = access(untold).as_str().to_owned()))
 }
@@ -43,7 +48,7 @@ pub fn note(peer: &PeerJson) -> Option<Markup> {
     Some(html! {
         div.note #untold {
             (bold_line(title(name, untold)))
-            p { (line(name, untold)) }
+            p { (line(peer, untold)) }
             p { (say_about("page-untold-do", name)) }
             (link_line(moved_path(name), say_about("page-relocated-link", name)))
         }
@@ -54,14 +59,17 @@ pub fn note(peer: &PeerJson) -> Option<Markup> {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (all, now) = (reader.items(ListUntold::new()).await?, time_text::now());
     let is_news = |one: &UntoldPeerJson| one.untold.readable_until.is_none_or(|until| now < until.0.after(SHOWN_AFTER));
-    let item = |UntoldPeerJson { peer, untold }| {
+    let mut items = Vec::new();
+    for UntoldPeerJson { peer, untold } in all.into_iter().filter(is_news).take(LINES) {
+        let view = reader.call(ShowPeer::new(&peer)).await?;
         let rank = if access(&untold) == CopyAccess::Over { Rank::Ends } else { Rank::Overdue };
         let path = company_path(&peer);
-        Item::new(rank, title(&peer, &untold), &path, line(&peer, &untold))
+        let item = Item::new(rank, title(&peer, &untold), &path, line(&view, &untold))
             .action(path + "#untold", "page-untold-what")
             .cause(format!("{} {:?}", untold.since, untold.selectors))
             .done_as("page-today-ignore")
-            .notice(msg!("page-untold-notice", peer = &peer), "page-untold-notice-then")
-    };
-    Ok(all.into_iter().filter(is_news).take(LINES).map(item).collect())
+            .notice(msg!("page-untold-notice", peer = &peer), "page-untold-notice-then");
+        items.push(item);
+    }
+    Ok(items)
 }

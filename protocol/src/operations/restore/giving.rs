@@ -37,6 +37,15 @@ impl Turn {
     }
 }
 
+/// Whether a restored company leaves this customer to its owner, even if it gives her nothing yet. A thief's statement
+/// ends the gifts that his backup does not know, and the next invoice would make them again.
+pub(super) fn is_left_to_the_owner(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    if Unreviewed::of(tx)?.giving == Giving::ByHand {
+        return Ok(false);
+    }
+    Ok(Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted) || !answers_our_restore(tx, peer)?)
+}
+
 /// Whether the peer began its log because of ours. One that comes from a backup itself began it without knowing ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let (ours, first) = (log::own(tx, peer)?.log, log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?);

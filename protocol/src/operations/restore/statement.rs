@@ -3,7 +3,7 @@
 //! A case that only one side knows either ends or is resent in ordinary entries. A statement can only end things or ask
 //! for what is lent anyway, so it does not have to be trusted.
 
-use super::giving::Turn;
+use super::giving::{Turn, is_left_to_the_owner};
 use crate::{
     dispatch::{capability_entries, cases},
     model::id::GrantId,
@@ -55,7 +55,7 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     if begins {
         watch_event::of_peer(tx, relationship, "peer_restored");
     }
-    if is_restored && !lends(tx, relationship)? {
+    if is_restored && !lends(tx, relationship)? && !is_left_to_the_owner(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
     }

@@ -9,7 +9,7 @@ use allod_protocol::{
     peer::{pairing::code::RemoveCode, relationship::Relationship},
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        systems::AddKey,
+        systems::{AddKey, Bells},
     },
     step::command::{self, PairingStage, PeerState, PersonView, Purge, ReadPeople, Usage},
 };
@@ -102,7 +102,9 @@ fn a_restored_company_confirms_no_purge_until_it_has_said_which_systems_keep_cop
     let request = answering::ask(&mut world, alice, "shop", Right::Access, &[]);
     let answer = answering::answer(request, Step::Done, &[]);
     assert_eq!(world.outcome(shop, answer).unwrap_err(), Refusal::SystemsUnreviewed {});
+    assert_eq!(world.outcome(shop, Bells).unwrap_err(), Refusal::SystemsUnreviewed {});
     world.done(shop, Approve(SYSTEMS.to_owned()));
+    world.done(shop, Bells);
     world.run_for(Duration::from_secs(900));
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
 }
@@ -170,6 +172,27 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
         invoice(&mut world, shop, ana, 2).unwrap();
         assert_eq!(invoices(&mut world, ana), "1 2");
     }
+}
+
+#[test]
+fn the_approval_sends_nothing_to_a_thief_whose_backup_is_older_than_her_first_invoice() {
+    let mut world = World::seeded(54_105);
+    let shop = world.vendor("shop");
+    let ana = customer(&mut world, shop, "ana");
+    world.settle();
+    let stolen = backup(&world, ana);
+    invoice(&mut world, shop, ana, 1).unwrap();
+    world.settle();
+    let copy = backup(&world, shop);
+    [shop, ana].into_iter().for_each(|node| world.stop(node));
+    world.restore_unreviewed(shop, copy);
+    world.start(shop);
+    world.done(shop, Approve(ALL.to_owned()));
+    invoice(&mut world, shop, ana, 2).unwrap();
+
+    world.put_back(ana, stolen);
+    assert_eq!(invoices(&mut world, ana), "");
+    assert!(matches!(invoice(&mut world, shop, ana, 3), Err(Refusal::PeerRestored { .. })));
 }
 
 #[test]

@@ -208,6 +208,18 @@ fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
 }
 
 #[test]
+fn a_backup_that_a_thief_made_of_his_copy_does_not_get_his_key_published() {
+    let (mut world, alice, shop) = proven(5_409);
+    let stolen = backup(&world, shop);
+    world.stop(shop);
+    let thief = thief_with(&mut world, stolen);
+    world.restore(shop, backup(&world, thief));
+    let files = [(SITE, keys_of(&world, shop))];
+    assert_eq!(files[0].1.len(), 1);
+    gains_nothing(&mut world, (alice, shop), thief, &files);
+}
+
+#[test]
 fn a_domain_that_the_company_gave_up_confirms_nothing() {
     let (mut world, alice, shop) = proven(5_405);
     let stolen = backup(&world, shop);
