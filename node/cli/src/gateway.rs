@@ -91,7 +91,7 @@ pub enum SystemAction {
     },
     Webhook {
         name: String,
-        #[arg(long, required_unless_present = "new_secret")]
+        #[arg(long)]
         url: Option<String>,
         #[arg(long)]
         new_secret: bool,

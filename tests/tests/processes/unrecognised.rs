@@ -50,5 +50,8 @@ fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
     ana.does("grant shop-2 contact/me/city --purpose delivery --yes");
     shop.awaits("contact/me/city", "ana", "Brest");
     ana.does("forget shop --yes");
-    assert!(!read(&mut page, "/").contains(TITLE) && !says("status").contains(TITLE));
+    // The shop never heard that her loan has ended, though it is not unreachable.
+    let today = read(&mut page, "/");
+    assert!(today.contains("write to it as well") && !today.contains("unreachable"), "{today}");
+    assert!(!today.contains("since connected") && !says("status").contains(TITLE), "{today}");
 }

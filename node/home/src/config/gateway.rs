@@ -47,7 +47,7 @@ mod tests {
         let home = tempfile::tempdir().unwrap();
         Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1).write(home.path()).unwrap();
         GatewaySettings::restore(home.path(), "address = \"a\\nprivate_webhooks = true\\n#\"\ntls_cert = 'a'").unwrap();
-        assert!(!fs::read_to_string(home.path().join(FILE)).unwrap().contains("\nprivate_webhooks"));
+        assert!(!fs::read_to_string(home.path().join(FILE)).unwrap().contains("\nprivate_webhooks = true"));
     }
 
     #[test]

@@ -212,7 +212,8 @@ fn both_sides_can_be_put_back() {
     world.start(alice);
     world.start(shop);
     world.run_for(Duration::from_secs(800));
-    assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
+    // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner says so.
+    assert_eq!(world.peer(shop, alice).state, PeerState::Restored);
     world.resume(alice, shop);
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
