@@ -114,7 +114,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Ok(writer)
     }
 
-    /// Adds a row, unless it is one that no backup holds. Rows must come in key order, or the backup is read as damaged.
+    /// Adds a row, unless no backup may hold it. Rows must come in key order, or the backup is read as damaged.
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.

@@ -178,7 +178,10 @@ fn limits() -> Vec<Addition> {
 
 /// What `allod_formats::offer` reads.
 fn offer_file() -> Value {
-    let object = |required: &[&str], members: Value| json!({ "type": "object", "required": required, "properties": members, "additionalProperties": false });
+    let object = |needed: &[&str], members: Value| {
+        // No other member is allowed.
+        json!({ "type": "object", "required": needed, "properties": members, "additionalProperties": false })
+    };
     let list =
         |item: Value| json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true });
     let word = |words: Vec<&str>| json!({ "type": "string", "enum": words });
