@@ -12,6 +12,7 @@ pub mod path;
 pub mod purpose;
 pub mod refusal;
 pub mod schema;
+pub mod sorting;
 pub(crate) mod suggest;
 pub mod time;
 pub mod value;

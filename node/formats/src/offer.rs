@@ -20,6 +20,7 @@ use allod_protocol::{
         market::{Area, Category, ComputedAnswer},
         path::FieldPath,
         purpose::Purpose,
+        sorting::OrderBy,
         time::Timestamp,
         value::{Decimal, Scalar, Type, Value},
     },
@@ -208,6 +209,6 @@ fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Sca
         };
         read.push((fact.name.clone(), scalar));
     }
-    read.sort_by(|one, other| one.0.cmp(&other.0));
+    read.order_by(|one, other| one.0.cmp(&other.0));
     Ok(read)
 }

@@ -17,6 +17,7 @@ use crate::{
         path::{Path, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
     },
     operations::{restore, view},
@@ -156,7 +157,7 @@ impl Live {
                 for relationship in Relationship::all(tx)? {
                     peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
                 }
-                peers.sort_by(|one, other| one.peer.cmp(&other.peer));
+                peers.order_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::output(peers)
             }
             AnyCommand::SomePeers { after, limit } => {

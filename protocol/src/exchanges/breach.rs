@@ -9,6 +9,7 @@ use crate::{
         limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
         path::Selector,
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{capabilities::unless_too_old, case::Case, log, relationship::Relationship, watch_event},
@@ -74,7 +75,7 @@ impl Tell {
                 }
             }
         }
-        touched.sort();
+        touched.order();
         Ok(touched)
     }
 }
@@ -158,7 +159,7 @@ impl Task for List {
                 .collect();
             views.push(View { id: shown(key.last_id()), peer: peer.petname, breach, still_lent });
         }
-        views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
+        views.order_by_key(|view| std::cmp::Reverse(view.breach.at));
         Ok(views)
     }
 }

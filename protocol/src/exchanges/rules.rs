@@ -19,6 +19,7 @@ use crate::{
         id::RelationshipId,
         path::{FieldName, Kind, Selector},
         schema::unnumbered,
+        sorting::OrderBy,
         time::Timestamp,
         value::{Scalar, Value},
     },
@@ -119,7 +120,7 @@ pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StepResult<
         return Ok(None);
     }
     let mut rules = Rule::all(tx)?;
-    rules.sort_by_key(|(_, rule)| rule.lends);
+    rules.order_by_key(|(_, rule)| rule.lends);
     for (id, rule) in rules.into_iter().filter(|(_, rule)| rule.applies_to(ask)) {
         if !rule.lends {
             return Ok(Some((id, None)));

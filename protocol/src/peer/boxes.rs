@@ -10,6 +10,7 @@ use crate::{
     model::{
         limits::MARKETS_MAX,
         market::{BoxAddress, BoxName, BoxSecret, MarketAccess, MarketUrl},
+        sorting::OrderBy,
     },
     peer::markets::{self, Market},
     step::{
@@ -54,7 +55,7 @@ impl Boxes {
         let all = ours.iter().map(|market| &market.url).chain(&self.named);
         let mut own: Vec<_> =
             all.filter(|_| self.is_needed && is_in_use).map(|url| markets::access(ours, url)).collect();
-        own.sort();
+        own.order();
         self.is_untold |= !own.iter().map(|at| &at.url).eq(self.own.iter().map(|at| &at.url));
         self.own = own;
     }

@@ -19,6 +19,7 @@ use crate::{
         limits::USED_REPORT_EVERY,
         purpose::Purpose,
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, relationship::Relationship},
@@ -229,7 +230,7 @@ pub(crate) fn list(
             }
         }
         found.retain(|(key, _, line)| place(line.from, key) > after);
-        found.sort_by_cached_key(|(key, _, line)| place(line.from, key));
+        found.order_by_key(|(key, _, line)| place(line.from, key));
     } else {
         let index = Key::audit_order(part);
         for (at, _) in tx.scan_raw(&index, Some(&index.clone().and(&after)), page.limit.saturating_add(1))? {

@@ -23,6 +23,7 @@ use crate::{
         path::{FieldPath, Kind, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
         value::Value,
     },
@@ -279,7 +280,7 @@ pub fn list(
     if let Some(only) = only {
         records.retain(|id, _| *id == only.to_string());
     }
-    records.values_mut().for_each(|view| view.fields.sort());
+    records.values_mut().for_each(|view| view.fields.order());
     let rest = records.into_values().filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
     Ok(page.cut(rest, |view| view.id.clone()))
 }

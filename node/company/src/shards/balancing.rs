@@ -10,6 +10,7 @@ use allod_app::server::{Api, Reply, internal};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
 use allod_protocol::{
+    model::sorting::OrderBy,
     sharing::calls::{Find, Found, KeepAnswer},
     step::command,
 };
@@ -77,7 +78,7 @@ fn by_emptiness(call: &Call) -> Vec<u8> {
     recent.take_if(|(since, _)| since.elapsed() >= COUNTED_FOR);
     let (_, given) = recent.get_or_insert_with(|| (Instant::now(), BTreeMap::new()));
     members
-        .sort_by_key(|member| member.row.notice.customers.saturating_add(*given.entry(member.row.shard).or_default()));
+        .order_by_key(|member| member.row.notice.customers.saturating_add(*given.entry(member.row.shard).or_default()));
     if let Some(first) = members.first() {
         *given.entry(first.row.shard).or_default() += 1;
     }

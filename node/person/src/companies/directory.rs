@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use allod_api::ListedCompanyJson;
 use allod_core::country;
 use allod_formats::import::mail::key;
+use allod_protocol::model::sorting::OrderedBy;
 use axum::http::Uri;
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
@@ -50,7 +51,7 @@ impl Directory {
         let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
         let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
         let whole = words.concat();
-        let found = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).sorted_by_key(|(_, keys)| {
+        let found = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).ordered_by_key(|(_, keys)| {
             (!keys.contains(&whole), !keys[0].starts_with(&whole), !fits(&keys[0]), keys[0].len())
         });
         found.map(|(listed, _)| listed).collect()

@@ -12,6 +12,7 @@ use crate::{
         market::{Category, ComputedAnswer},
         purpose::Purpose,
         refusal::Refusal,
+        sorting::OrderBy,
         value::Scalar,
     },
     peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
@@ -103,7 +104,7 @@ impl Task for Follow {
     type Output = ();
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.categories.sort();
+        self.categories.order();
         self.categories.dedup();
         let peer =
             if self.categories.is_empty() { Relationship::named(tx, &self.peer) } else { company(tx, &self.peer) };
@@ -134,7 +135,7 @@ impl Task for Follows {
             let peer = Relationship::load(tx, one.relationship)?.petname;
             all.push(FollowView { peer, categories: one.categories, offers });
         }
-        all.sort_by(|one, other| one.peer.cmp(&other.peer));
+        all.order_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)
     }
 }

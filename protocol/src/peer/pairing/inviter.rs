@@ -22,6 +22,7 @@ use crate::{
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
         market::MarketAccess,
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, chosen::normalised, domain, markets, naming},
@@ -291,7 +292,7 @@ impl Pairings {
             },
         };
         let mut views: Vec<InvitationView> = rows.into_iter().map(view).collect();
-        views.sort_by_key(|view| view.expires);
+        views.order_by_key(|view| view.expires);
         Ok(views)
     }
 
