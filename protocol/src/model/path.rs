@@ -3,10 +3,13 @@
 //! Kind and field are `[a-z][a-z0-9_.-]{0,63}`. An id is 1 to 128 bytes of NFC text without `/ * =`, spaces or control
 //! characters, which [`RecordId::escape`] percent-encodes. The built-in field `id` holds the record's own id, and is
 //! lent only by name. See `docs/PROTOCOL.md` §4.1.
+//!
+//! Every read decodes and copies several paths, so their parts are stored inline if they are short.
 
 use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
+use smol_str::SmolStr;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::model::limits::{NAME_MAX_BYTES, RECORD_ID_MAX_BYTES};
@@ -39,13 +42,13 @@ macro_rules! name {
     ($(#[$doc:meta])* $name:ident) => {
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-        #[serde(try_from = "String")]
-        pub struct $name(String);
+        #[serde(try_from = "SmolStr")]
+        pub struct $name(SmolStr);
 
         impl $name {
             /// Parses a name of the form `[a-z][a-z0-9_.-]{0,63}`.
             pub fn parse(text: &str) -> Result<Self, PathError> {
-                Self::try_from(text.to_owned())
+                Self::try_from(SmolStr::new(text))
             }
 
             /// The text.
@@ -55,17 +58,17 @@ macro_rules! name {
             }
         }
 
-        impl TryFrom<String> for $name {
+        impl TryFrom<SmolStr> for $name {
             type Error = PathError;
 
-            fn try_from(text: String) -> Result<Self, PathError> {
-                if is_name(&text) { Ok(Self(text)) } else { Err(PathError::Name(text)) }
+            fn try_from(text: SmolStr) -> Result<Self, PathError> {
+                if is_name(&text) { Ok(Self(text)) } else { Err(PathError::Name(text.into())) }
             }
         }
 
         impl From<$name> for String {
             fn from(name: $name) -> Self {
-                name.0
+                name.0.into()
             }
         }
 
@@ -97,7 +100,7 @@ impl FieldName {
     /// The built-in field `id`.
     #[must_use]
     pub fn id() -> Self {
-        Self(ID_FIELD.to_owned())
+        Self(SmolStr::new_static(ID_FIELD))
     }
 
     /// A name that is known to be valid, such as a literal.
@@ -114,15 +117,15 @@ impl FieldName {
 
 /// Identifies a record within its kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(try_from = "String")]
-pub struct RecordId(String);
+#[serde(try_from = "SmolStr")]
+pub struct RecordId(SmolStr);
 
 impl RecordId {
     /// Parses an id, and normalises it to NFC.
     pub fn parse(text: &str) -> Result<Self, PathError> {
         // ASCII is always NFC.
-        let text = if text.is_ascii() { text.to_owned() } else { text.nfc().collect() };
-        if is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text)) }
+        let text = if text.is_ascii() { SmolStr::new(text) } else { text.nfc().collect() };
+        if is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text.into())) }
     }
 
     /// Makes an id from any text. It percent-encodes `%` and forbidden characters, and cuts a long text at a character
@@ -165,19 +168,19 @@ fn is_plain(character: char) -> bool {
     !(character.is_control() || character.is_whitespace() || "/*=".contains(character))
 }
 
-impl TryFrom<String> for RecordId {
+impl TryFrom<SmolStr> for RecordId {
     type Error = PathError;
 
     /// Refuses text that is not NFC, since the sender of an id has to normalise it.
-    fn try_from(text: String) -> Result<Self, PathError> {
+    fn try_from(text: SmolStr) -> Result<Self, PathError> {
         let is_nfc = text.is_ascii() || text.nfc().eq(text.chars());
-        if is_nfc && is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text)) }
+        if is_nfc && is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text.into())) }
     }
 }
 
 impl From<RecordId> for String {
     fn from(id: RecordId) -> Self {
-        id.0
+        id.0.into()
     }
 }
 
@@ -397,7 +400,7 @@ mod tests {
         let composed: RecordPath = "contact/caf\u{e9}".parse().unwrap();
         let decomposed: RecordPath = "contact/cafe\u{301}".parse().unwrap();
         assert_eq!(composed, decomposed);
-        assert!(RecordId::try_from("cafe\u{301}".to_owned()).is_err(), "from elsewhere it must be NFC already");
+        assert!(RecordId::try_from(SmolStr::new("cafe\u{301}")).is_err(), "from elsewhere it must be NFC already");
     }
 
     #[test]

@@ -11,7 +11,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
+    model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, sorting::OrderBy, time::Timestamp},
     peer::{
         about,
         chosen::{Chosen, normalised},
@@ -128,9 +128,17 @@ pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
 
 /// The people after a position, each with their own.
 pub(crate) fn after(tx: &Tx<'_>, position: u64, limit: usize) -> StoreResult<Vec<(u64, RelationshipId)>> {
-    let last = Key::feed(position, RelationshipId::from_bytes([u8::MAX; 16]));
-    let rows = tx.scan_raw(&Key::table(Table::Feed), Some(&last), limit)?;
+    let rows = tx.scan_raw(&Key::table(Table::Feed), Some(&last_key_at(position)), limit)?;
     Ok(rows.iter().map(|(key, _)| (key.number(1), RelationshipId::from_bytes(key.last_id()))).collect())
+}
+
+/// How many people are after a position. It stops at `limit`.
+pub(crate) fn count_after(tx: &Tx<'_>, position: u64, limit: usize) -> StoreResult<usize> {
+    tx.count_after(&Key::table(Table::Feed), &last_key_at(position), limit)
+}
+
+fn last_key_at(position: u64) -> Key {
+    Key::feed(position, RelationshipId::from_bytes([u8::MAX; 16]))
 }
 
 /// Reads a page of the feed. Without a cursor, or with an old one, it begins at the start.
@@ -339,7 +347,7 @@ impl Task for RecentActivity {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Activity>> {
         let mut all = tx.rows::<Activity>(&Key::table(Table::Activity))?;
-        all.sort_by_key(|activity| std::cmp::Reverse(activity.at));
+        all.order_by_key(|activity| std::cmp::Reverse(activity.at));
         Ok(all)
     }
 }

@@ -13,6 +13,7 @@ use crate::{
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
         refusal::Refusal,
+        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
@@ -120,7 +121,7 @@ impl System {
     /// All systems, by name.
     pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = tx.rows::<Self>(&Key::table(Table::Systems))?;
-        all.sort_by(|one, other| one.name.cmp(&other.name));
+        all.order_by(|one, other| one.name.cmp(&other.name));
         Ok(all)
     }
 
@@ -424,12 +425,12 @@ impl Task for ListSystems {
         const COUNTED_MAX: usize = 100_000;
         let (head, mut views) = (Head::of(tx)?, Vec::new());
         for system in System::all(tx)? {
-            let rest = feed::after(tx, system.done, COUNTED_MAX)?;
             let listed = |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
             let mut waiting = system.except.iter().filter_map(listed).collect::<Result<Vec<_>, _>>()?;
             waiting.retain(|listed| listed.position <= system.done);
-            let behind = (rest.len() + waiting.len()) as u64;
-            waiting.extend(rest.first().and_then(|(_, person)| listed(person)).transpose()?);
+            let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
+            waiting
+                .extend(feed::after(tx, system.done, 1)?.first().and_then(|(_, person)| listed(person)).transpose()?);
             let oldest = waiting.iter().map(|listed| listed.at).min();
             views.push(SystemView { cursor: head.at(system.done), behind, oldest, system });
         }

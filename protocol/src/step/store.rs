@@ -42,6 +42,11 @@ pub trait View {
     /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>>;
 
+    /// How many rows [`View::scan`] would return.
+    fn count(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<usize> {
+        Ok(self.scan(prefix, after, limit)?.len())
+    }
+
     /// Whether a read can cost a round trip, so that [`View::prefetch`] is worth preparing.
     fn is_remote(&self) -> bool {
         false
@@ -51,6 +56,9 @@ pub trait View {
     fn prefetch(&self, _prefixes: &[Vec<u8>]) -> StoreResult<()> {
         Ok(())
     }
+
+    /// Says what the next [`View::prefetch`] will ask for, so that it can be fetched meanwhile. It changes no answer.
+    fn fetch_ahead(&self, _prefixes: Vec<Vec<u8>>) {}
 }
 
 /// How far the store's check has come since it was opened.
@@ -203,12 +211,23 @@ impl View for Overlay<'_> {
         Ok(rows.into_iter().take(limit).collect())
     }
 
+    fn count(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<usize> {
+        match self.above.writes.range(prefix.to_vec()..).next() {
+            Some((key, _)) if key.starts_with(prefix) => Ok(self.scan(prefix, after, limit)?.len()),
+            _ => self.below.count(prefix, after, limit),
+        }
+    }
+
     fn is_remote(&self) -> bool {
         self.below.is_remote()
     }
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> StoreResult<()> {
         self.below.prefetch(prefixes)
+    }
+
+    fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
+        self.below.fetch_ahead(prefixes);
     }
 }
 

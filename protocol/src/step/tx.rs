@@ -17,6 +17,7 @@ use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind}
 use rand_core::CryptoRng;
 
 use self::packs::OpenPacks;
+pub(crate) use self::scans::prefixes;
 use crate::{
     model::{
         audit::Noted,
@@ -429,28 +430,6 @@ impl<'a> Tx<'a> {
     pub(crate) fn delete_all(&mut self, prefix: &Key) -> StoreResult<()> {
         self.keys(prefix)?.iter().for_each(|key| self.delete(key));
         Ok(())
-    }
-
-    /// Whether a read can cost a round trip.
-    pub(crate) fn is_remote(&self) -> bool {
-        self.view.is_remote()
-    }
-
-    /// Lets a remote store fetch the rows of these ids in these tables with one round trip. Work that reads a few rows
-    /// for each of many people calls it first.
-    pub fn prefetch<Id: Into<[u8; 16]>>(
-        &self,
-        tables: impl IntoIterator<Item = impl Into<Key>>,
-        ids: impl IntoIterator<Item = Id>,
-    ) -> StoreResult<()> {
-        if !self.is_remote() {
-            return Ok(());
-        }
-        let (ids, mut prefixes) = (Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)), Vec::new());
-        for table in tables.into_iter().map(Into::<Key>::into) {
-            prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));
-        }
-        self.view.prefetch(&prefixes)
     }
 
     fn open(&self, key: &Key, stored: &[u8]) -> StoreResult<Plain> {

@@ -1,9 +1,12 @@
 //! On PostgreSQL each read can be a round trip, so work for all customers must not read a row at a time.
 
-use std::{collections::BTreeSet, sync::atomic::Ordering};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, atomic::Ordering},
+};
 
-use allod_protocol::step::store::{Batch, Store, View};
-use allod_store::postgres::PostgresStore;
+use allod_protocol::step::store::{Batch, Overlay, Store, View};
+use allod_store::postgres::{PostgresStore, Shard};
 use allod_tests::{
     bench::shards::{
         clones,
@@ -129,4 +132,76 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     for person in 0..10 {
         assert_eq!(store.scan(&[person], None, 100).unwrap(), fresh.scan(&[person], None, 100).unwrap());
     }
+}
+
+/// A shard that this process writes, with two rows for each of so many people.
+fn shard_with_people(company: &Company, people: u16) -> Arc<Shard> {
+    let (shard, mut batch) = (company.shard(), Batch::new());
+    shard.database().add_shard(0, &[], &[]).unwrap();
+    shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
+    (0..people).for_each(|person| (0..2).for_each(|row| batch.put(row_of(person, row), vec![1])));
+    PostgresStore::new(shard.clone()).commit(&batch).unwrap();
+    shard
+}
+
+fn row_of(person: u16, row: u8) -> Vec<u8> {
+    [&b"p"[..], &person.to_be_bytes(), &[row]].concat()
+}
+
+#[test]
+fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
+    let Some(company) = Company::new(binary()) else { return };
+    let shard = shard_with_people(&company, 40);
+    let prefixes = Vec::from_iter((0..40).map(|person| row_of(person, 0)[..3].to_vec()));
+    let answered = || {
+        let calls = "SELECT coalesce(sum(calls), 0) FROM pg_stat_statements WHERE query LIKE '%LATERAL%'";
+        company.postgres.sql(calls).parse::<u64>().unwrap()
+    };
+    let reads = || shard.calls().reads.load(Ordering::Relaxed);
+    let fetched_ahead = || {
+        let (store, before) = (PostgresStore::new(shard.clone()), answered());
+        // It sends nothing while its connection is in use.
+        eventually("the database's answer", 60, || {
+            let is_answered = answered() > before;
+            if !is_answered {
+                store.fetch_ahead(prefixes.clone());
+            }
+            is_answered.then_some(())
+        });
+        store
+    };
+    // On a busy machine the store may give up waiting, and read the rows itself.
+    eventually("rows that came ahead", 60, || {
+        let (store, before) = (fetched_ahead(), reads());
+        store.prefetch(&prefixes).unwrap();
+        assert_eq!(store.get(&row_of(39, 0)).unwrap(), Some(vec![1]));
+        (reads() == before).then_some(())
+    });
+
+    let (mut store, mut batch) = (fetched_ahead(), Batch::new());
+    batch.put(row_of(1, 0), vec![2]);
+    batch.delete(row_of(2, 0));
+    store.commit(&batch).unwrap();
+    store.prefetch(&prefixes).unwrap();
+    assert_eq!([1, 2].map(|person| store.get(&row_of(person, 0)).unwrap()), [Some(vec![2]), None]);
+
+    company.postgres.sql("UPDATE allod_store.shard SET writer = gen_random_uuid()");
+    assert!(fetched_ahead().prefetch(&prefixes).is_err(), "a writer that was replaced gets no rows");
+}
+
+#[test]
+fn a_long_range_is_counted_without_reading_it() {
+    let Some(company) = Company::new(binary()) else { return };
+    let shard = shard_with_people(&company, 5_000);
+    let (store, before) = (PostgresStore::new(shard.clone()), shard.calls().reads.load(Ordering::Relaxed));
+    assert_eq!(store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(), 9_999);
+    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), before + 2);
+    for limit in [0, 7, 512, 513] {
+        assert_eq!(store.count(b"p", None, limit).unwrap(), limit);
+    }
+    assert_eq!(store.count(b"p", Some(&row_of(4_998, 1)), usize::MAX).unwrap(), 2);
+
+    let mut pending = Batch::new();
+    pending.delete(row_of(7, 0));
+    assert_eq!(Overlay::new(&store, &pending).count(b"p", None, usize::MAX).unwrap(), 9_999);
 }

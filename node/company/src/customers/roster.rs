@@ -8,7 +8,7 @@
 
 use std::{
     cmp::Reverse,
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet, btree_map::Entry},
     hash::{BuildHasher, RandomState},
     sync::Arc,
     time::Duration,
@@ -25,6 +25,7 @@ use allod_protocol::{
         path::Selector,
         purpose::Purpose,
         refusal::Code,
+        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -45,6 +46,7 @@ use allod_protocol::{
 };
 use indexmap::IndexMap;
 use itertools::Itertools;
+use memchr::memmem::Finder;
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
@@ -74,6 +76,8 @@ pub struct Roster {
     pub people: IndexMap<RelationshipId, Customer>,
     /// What the last activities were about. Most customers lend the same, and a list each would double the roster.
     selections: HashSet<Arc<[Selector]>>,
+    /// How many customers have each pair of [`Customer::purposes`].
+    purposes: BTreeMap<(Option<usize>, Timestamp), usize>,
 }
 
 /// One customer.
@@ -215,15 +219,12 @@ impl Roster {
 
     /// The purposes that any customer lends for at this time.
     pub fn purposes(&self, now: Timestamp) -> Vec<String> {
-        let mut is_lent_for = vec![false; Purpose::all().count()];
-        for one in self.people.values() {
-            for (purpose, ends) in &one.purposes {
-                if let Some(place) = purpose {
-                    is_lent_for[*place] |= now < *ends;
-                }
-            }
-        }
-        Purpose::all().zip(is_lent_for).filter(|(_, is)| *is).map(|(purpose, _)| purpose.to_owned()).collect()
+        let is_lent_for = |place| {
+            let mut pairs = self.purposes.range((Some(place), now)..=(Some(place), Timestamp::NEVER));
+            pairs.next_back().is_some_and(|((_, ends), _)| now < *ends)
+        };
+        let lent_for = Purpose::all().enumerate().filter(|(place, _)| is_lent_for(*place));
+        lent_for.map(|(_, purpose)| purpose.to_owned()).collect()
     }
 
     /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
@@ -235,12 +236,12 @@ impl Roster {
     /// How many customers [`Self::find`] would return, and so many of the first.
     pub fn find_first(&self, wanted: &CustomerFilter, now: Timestamp, count: usize) -> (usize, Vec<RelationshipId>) {
         let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
-        let words = Vec::from_iter(wanted.words.iter().map(|word| (word.as_str(), hash(word))));
+        let words = Vec::from_iter(wanted.words.iter().map(|word| (Finder::new(word), hash(word))));
         let purpose = wanted.purpose.as_ref().map(place);
         let fits = |id: RelationshipId, one: &Customer| {
             purpose.is_none_or(|wanted| one.purposes.iter().any(|(purpose, ends)| *purpose == wanted && now < *ends))
                 && words.iter().enumerate().all(|(place, (word, hash))| {
-                    one.searched.contains(word)
+                    word.find(one.searched.as_bytes()).is_some()
                         || wanted.is_in_contact(id, place)
                         || hash.is_some_and(|hash| one.words.contains(&hash))
                 })
@@ -265,7 +266,7 @@ impl Roster {
             self.new_numbers.extend(view.customer.clone());
         }
         // Small loans come first, so that a long column can't keep an address from being found.
-        view.loans.sort_by_key(|loan| loan.records.len());
+        view.loans.order_by_key(|loan| loan.records.len());
         let (mut purposes, mut words) = (Vec::<(Option<usize>, Timestamp)>::new(), Vec::new());
         for loan in &view.loans {
             let (place, ends) = (place(&loan.purpose), loan.ends.unwrap_or(Timestamp::NEVER));
@@ -276,6 +277,7 @@ impl Roster {
             words.extend(lent_words(loan).take(WORDS_MAX - words.len()).map(|word| self.hash(&loan.purpose, &word)));
         }
         purposes.truncate(PURPOSES_MAX);
+        purposes.iter().for_each(|pair| *self.purposes.entry(*pair).or_default() += 1);
         let customer = Customer {
             searched: searched(&view.name, view.customer.as_deref()).into(),
             changed: last.as_ref().map_or(view.since, |last| last.at),
@@ -287,9 +289,17 @@ impl Roster {
             words: words.into(),
             standing,
         };
-        let former = self.people.insert(view.id, customer).and_then(|former| former.last);
+        let Some(former) = self.people.insert(view.id, customer) else { return };
+        for pair in former.purposes {
+            if let Entry::Occupied(mut count) = self.purposes.entry(pair) {
+                *count.get_mut() -= 1;
+                if *count.get() == 0 {
+                    count.remove();
+                }
+            }
+        }
         // The set holds the only other reference.
-        if let Some((_, unused)) = former.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
+        if let Some((_, unused)) = former.last.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
             self.selections.remove(&unused);
         }
     }
@@ -308,6 +318,7 @@ impl Roster {
         if page.is_restarted {
             self.people.clear();
             self.selections.clear();
+            self.purposes.clear();
             self.is_filled = false;
         }
         let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
@@ -446,4 +457,53 @@ pub async fn follow(api: Api) {
         }
     };
     api.until_stopped(following).await;
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::step::command::Mode;
+
+    use super::*;
+
+    fn lends(roster: &mut Roster, customer: u8, loans: &[(&Purpose, Option<Timestamp>)]) {
+        let loans = loans.iter().map(|&(purpose, ends)| LoanView {
+            grant: String::new(),
+            purpose: purpose.clone(),
+            mode: Mode::Follow,
+            as_of: None,
+            ends,
+            readable_until: None,
+            selectors: Vec::new(),
+            records: Vec::new(),
+        });
+        let view = PersonView {
+            id: RelationshipId::from_bytes([customer; 16]),
+            name: String::new(),
+            customer: None,
+            state: PeerState::Paired,
+            since: Timestamp::from_millis(0),
+            loans: loans.collect(),
+            is_cut: false,
+            is_paused: false,
+            withheld: Vec::new(),
+        };
+        let standing =
+            Standing { is_named: false, is_doubted: false, requests: Vec::new(), ask: None, proposes: false };
+        roster.put(view, (standing, None));
+    }
+
+    #[test]
+    fn a_purpose_is_listed_until_its_last_loan_ends_or_is_taken_back() {
+        let terms = Vec::from_iter(Purpose::all().take(2));
+        let [first, second] = [0, 1].map(|place| Purpose::parse(terms[place]).unwrap());
+        let (mut roster, at) = (Roster::default(), Timestamp::from_millis);
+        lends(&mut roster, 1, &[(&first, None), (&second, Some(at(10)))]);
+        lends(&mut roster, 2, &[(&first, None)]);
+        assert_eq!(roster.purposes(at(9)), terms);
+        assert_eq!(roster.purposes(at(10)), terms[..1]);
+        lends(&mut roster, 1, &[]);
+        assert_eq!(roster.purposes(at(9)), terms[..1], "the other customer still lends for it");
+        lends(&mut roster, 2, &[]);
+        assert!(roster.purposes(at(9)).is_empty() && roster.purposes.is_empty());
+    }
 }

@@ -8,14 +8,12 @@ use std::collections::VecDeque;
 use allod_core::failure::Failure;
 use allod_daemon::Node;
 use allod_protocol::{
-    model::id::RelationshipId,
+    model::{codec::Coded, id::RelationshipId},
     sharing::feed::{Cursor, ListMoved},
-    step::command::{ReadPeople, Usage},
+    step::command::{PersonView, ReadPeople, Usage},
 };
 
-use super::rows::Person;
-
-/// A batch ends with the person who takes it beyond this size.
+/// A batch ends with the step that takes it to one of these sizes.
 const BATCH_BYTES: usize = 2 << 20;
 const BATCH_PEOPLE: usize = 1_000;
 /// The places of the feed that one step lists, and the most of one stretch, which then takes 2 MB. Nothing of a
@@ -26,7 +24,7 @@ const STRETCH_MAX: usize = 125_000;
 /// People who are written together.
 #[derive(Default)]
 pub(super) struct Batch {
-    pub(super) people: Vec<Person>,
+    pub(super) people: Vec<PersonView>,
     /// The place in the feed that is reached with them. A batch that ends within a stretch has none.
     pub(super) cursor: Option<Cursor>,
     /// Whether that place was the end of the feed.
@@ -52,11 +50,12 @@ impl<'a> Reader<'a> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
-        let (mut people, mut size_bytes) = (Vec::new(), 0);
-        while !self.unread.is_empty() && size_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
-            let some = read(self.node, self.unread.iter().take(BATCH_PEOPLE - people.len()).copied().collect()).await?;
+        let (mut people, mut spent_bytes) = (Vec::new(), 0);
+        while !self.unread.is_empty() && spent_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
+            // The engine is told of more people than it reads in a step, so that it can fetch their rows ahead.
+            let some = read(self.node, self.unread.iter().take(BATCH_PEOPLE).copied().collect()).await?;
             self.unread.drain(..some.len());
-            size_bytes += some.iter().map(Person::size_bytes).sum::<usize>();
+            spent_bytes += some.iter().map(size_bytes).sum::<usize>();
             people.extend(some);
         }
         let is_whole = self.unread.is_empty();
@@ -79,7 +78,16 @@ impl<'a> Reader<'a> {
 }
 
 /// What the first of these people lend now: at least one of them, and as many as one short step of the engine reads.
-pub(super) async fn read(node: &Node, people: Vec<RelationshipId>) -> Result<Vec<Person>, Failure> {
-    let views = node.engine.output(ReadPeople { people, purposes: None, usage: Usage::Kept }).await?;
-    Ok(views.into_iter().map(Person::from).collect())
+pub(super) async fn read(node: &Node, people: Vec<RelationshipId>) -> Result<Vec<PersonView>, Failure> {
+    node.engine.output(ReadPeople { people, purposes: None, usage: Usage::Kept }).await
+}
+
+/// Roughly what a person's rows weigh.
+fn size_bytes(person: &PersonView) -> usize {
+    const ROW_BYTES: usize = 128;
+    let loans = || person.loans.iter().chain(&person.withheld);
+    let records = || loans().flat_map(|loan| &loan.records);
+    let fields = records().flat_map(|(_, fields)| fields);
+    let fields_bytes: usize = fields.map(|(name, value)| name.as_str().len() + value.encoded_bytes()).sum();
+    (loans().count() + records().count()) * ROW_BYTES + fields_bytes
 }

@@ -55,13 +55,6 @@ impl Person {
         bare.loans.iter_mut().for_each(|loan| loan.records.clear());
         bare
     }
-
-    /// Roughly what the rows weigh.
-    pub fn size_bytes(&self) -> usize {
-        const ROW_BYTES: usize = 128;
-        let records = self.loans.iter().flat_map(|loan| &loan.records);
-        self.loans.len() * ROW_BYTES + records.map(|record| ROW_BYTES + record.fields.len()).sum::<usize>()
-    }
 }
 
 impl From<PersonView> for Person {
@@ -85,6 +78,10 @@ impl From<PersonView> for Person {
         });
         Self { id: view.id, customer: view.customer.map(text), is_cut: view.is_cut, loans: loans.collect() }
     }
+}
+
+pub(super) fn rows_of(people: Vec<PersonView>) -> Vec<Person> {
+    people.into_iter().map(Person::from).collect()
 }
 
 fn time(time: Timestamp) -> SystemTime {

@@ -37,7 +37,7 @@ use tokio::{
 use super::{
     database::{Database, Written, is_same, leave},
     reader::{self, Batch, Reader},
-    rows::Person,
+    rows::{Person, rows_of},
 };
 
 /// The fence moves this often when nothing changes, so that a restored database is noticed soon.
@@ -196,8 +196,8 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
         let is_due = is_news || is_asked || beat_at <= Instant::now();
         feed.mark_unchanged();
         // The next batch is read while this one is written. Its people have moved on in the feed if it gets stale.
-        let writing = async { if is_due { writer.write(&batch).await } else { Ok(()) } };
-        let (written, next) = tokio::join!(writing, reader.next());
+        let writing = async { if is_due { writer.write(batch).await } else { Ok(()) } };
+        let (next, written) = tokio::join!(reader.next(), writing);
         written?;
         batch = next?;
         if is_due {
@@ -288,8 +288,8 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes a batch and confirms it. An empty one only moves the fence.
-    async fn write(&mut self, batch: &Batch) -> Result<(), Stop> {
-        self.put(&batch.people).await?;
+    async fn write(&mut self, batch: Batch) -> Result<(), Stop> {
+        self.put(&rows_of(batch.people)).await?;
         self.progress.cursor = batch.cursor.unwrap_or(self.progress.cursor);
         self.progress.is_filled |= batch.is_last;
         self.confirm().await?;
@@ -301,7 +301,7 @@ impl<'a> Writer<'a> {
     async fn retry(&mut self) -> Result<(), Stop> {
         let (end, fence) = (Instant::now() + ROUND, self.progress.fence);
         for person in self.except.clone() {
-            self.put(&reader::read(self.node, vec![person]).await?).await?;
+            self.put(&rows_of(reader::read(self.node, vec![person]).await?)).await?;
             if end <= Instant::now() {
                 break;
             }

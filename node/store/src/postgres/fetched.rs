@@ -3,7 +3,7 @@
 //! Work for all customers reads each row once. In the cache such rows would cost more to file than to read, and would
 //! push out all that is used often. So they stay here as they came, until the next few fetches replace them.
 
-use std::collections::VecDeque;
+use std::{collections::VecDeque, ops::Range};
 
 use allod_protocol::step::store::Row;
 
@@ -11,47 +11,127 @@ use allod_protocol::step::store::Row;
 const FETCHES_MAX: usize = 6;
 const OLDER_MAX_BYTES: usize = 4 << 20;
 
-/// All rows from `start` to before `end`.
-pub(super) struct Span {
-    pub(super) start: Vec<u8>,
-    pub(super) end: Vec<u8>,
-    pub(super) rows: Vec<Row>,
+/// Ranges of keys, each from its start to before its end. They are in order, and don't overlap.
+pub(super) struct Ranges {
+    pub(super) starts: Vec<Vec<u8>>,
+    pub(super) ends: Vec<Vec<u8>>,
 }
 
-/// The fetches, newest first, each with its size in bytes. The spans of one are in order, and don't overlap.
+/// What one statement found in some [`Ranges`]. Its bytes share one buffer, since allocating each key and value would
+/// cost more than decrypting it.
 #[derive(Default)]
-pub(super) struct Fetched(VecDeque<(Vec<Span>, usize)>);
+pub(super) struct Fetch {
+    bytes: Vec<u8>,
+    spans: Vec<Span>,
+    /// Where each row's key and value are in the buffer.
+    rows: Vec<(Range<usize>, Range<usize>)>,
+}
+
+/// It has all rows from its start to before its end.
+struct Span {
+    /// Both are in the buffer.
+    start: Range<usize>,
+    end: Range<usize>,
+    rows: Range<usize>,
+}
+
+impl Fetch {
+    /// Most rows that are fetched of one range, and the largest. A stranger decides how much lies there.
+    pub(super) const ROWS_MAX: u16 = 16;
+    pub(super) const VALUE_MAX_BYTES: u16 = 2_048;
+
+    /// Reads the answer to [`super::schema::READ_RANGES`].
+    pub(super) fn new(ranges: &Ranges, answer: &tokio_postgres::Row) -> Result<Self, tokio_postgres::Error> {
+        let keys: Option<Vec<&[u8]>> = answer.try_get(0)?;
+        let values: Option<Vec<Option<&[u8]>>> = answer.try_get(1)?;
+        let mut found = Vec::from_iter(keys.into_iter().flatten().zip(values.into_iter().flatten()));
+        // SQL promises no order within an aggregate.
+        found.sort_unstable_by_key(|(key, _)| *key);
+        let bounds_bytes: usize = ranges.starts.iter().chain(&ranges.ends).map(Vec::len).sum();
+        let mut fetch = Self { bytes: Vec::with_capacity(bounds_bytes + answer.raw_size_bytes()), ..Self::default() };
+        // The starts lie side by side, since each read searches them.
+        let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
+        let mut found = found.into_iter().peekable();
+        for (start, end) in starts.into_iter().zip(&ranges.ends) {
+            let (first, mut first_unknown) = (fetch.rows.len(), None);
+            while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
+                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < Self::ROWS_MAX.into()) {
+                    Some(value) => {
+                        let row = (fetch.keep(key), fetch.keep(value));
+                        fetch.rows.push(row);
+                    }
+                    None => first_unknown = first_unknown.or(Some(key)),
+                }
+            }
+            let end = fetch.keep(first_unknown.unwrap_or(end));
+            fetch.spans.push(Span { start, end, rows: first..fetch.rows.len() });
+        }
+        Ok(fetch)
+    }
+
+    /// Each range of which it has all rows, with those.
+    pub(super) fn spans(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
+        let spans = self.spans.iter().map(|span| (self.at(&span.start), self.at(&span.end), self.copy(&span.rows)));
+        spans.filter(|(start, end, _)| start < end)
+    }
+
+    fn keep(&mut self, bytes: &[u8]) -> Range<usize> {
+        self.bytes.extend_from_slice(bytes);
+        self.bytes.len() - bytes.len()..self.bytes.len()
+    }
+
+    fn at(&self, place: &Range<usize>) -> &[u8] {
+        &self.bytes[place.clone()]
+    }
+
+    fn copy(&self, rows: &Range<usize>) -> Vec<Row> {
+        self.rows[rows.clone()].iter().map(|(key, value)| (self.at(key).to_vec(), self.at(value).to_vec())).collect()
+    }
+
+    /// The index of the span that has this key.
+    fn span_of(&self, key: &[u8]) -> Option<usize> {
+        let index = self.spans.partition_point(|span| self.at(&span.start) <= key).checked_sub(1)?;
+        (key < self.at(&self.spans[index].end)).then_some(index)
+    }
+}
+
+/// The fetches, newest first.
+#[derive(Default)]
+pub(super) struct Fetched(VecDeque<Fetch>);
 
 impl Fetched {
-    pub(super) fn add(&mut self, spans: Vec<Span>) {
-        let size_bytes = spans.iter().flat_map(|span| &span.rows).map(|(key, value)| key.len() + value.len()).sum();
-        let is_too_much = |older: &Self| older.0.iter().map(|(_, bytes)| bytes).sum::<usize>() > OLDER_MAX_BYTES;
+    pub(super) fn add(&mut self, fetch: Fetch) {
+        let is_too_much = |older: &Self| older.0.iter().map(|one| one.bytes.len()).sum::<usize>() > OLDER_MAX_BYTES;
         while self.0.len() >= FETCHES_MAX || is_too_much(self) {
             self.0.pop_back();
         }
-        self.0.push_front((spans, size_bytes));
+        self.0.push_front(fetch);
     }
 
     /// Forgets what it knows around a key that was written.
     pub(super) fn forget(&mut self, key: &[u8]) {
-        for (spans, _) in &mut self.0 {
-            if let Some(place) = place_of(spans, key) {
-                spans[place].end.clear();
-                spans[place].rows.clear();
+        for fetch in &mut self.0 {
+            if let Some(index) = fetch.span_of(key) {
+                fetch.spans[index].end = 0..0;
             }
         }
     }
 
     /// Up to `limit` rows from `start` to before `end`, if it knows them.
-    pub(super) fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<&[Row]> {
-        let span = self.0.iter().find_map(|(spans, _)| Some(&spans[place_of(spans, start)?]))?;
-        let rows = &span.rows[span.rows.partition_point(|(key, _)| key.as_slice() < start)..];
-        let rows = &rows[..rows.partition_point(|(key, _)| key.as_slice() < end).min(limit)];
-        (rows.len() == limit || end <= span.end.as_slice()).then_some(rows)
+    pub(super) fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
+        self.find(start, end, limit).map(|(fetch, rows)| fetch.copy(&rows))
     }
-}
 
-fn place_of(spans: &[Span], key: &[u8]) -> Option<usize> {
-    let place = spans.partition_point(|span| span.start.as_slice() <= key).checked_sub(1)?;
-    (key < spans[place].end.as_slice()).then_some(place)
+    /// Whether [`Self::read`] would answer.
+    pub(super) fn knows(&self, start: &[u8], end: &[u8], limit: usize) -> bool {
+        self.find(start, end, limit).is_some()
+    }
+
+    fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
+        let (fetch, span) = self.0.iter().find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(start)?])))?;
+        let rows = &fetch.rows[span.rows.clone()];
+        let [first, beyond] = [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
+        let (first, count) = (span.rows.start + first, beyond.saturating_sub(first).min(limit));
+        (count == limit || end <= fetch.at(&span.end)).then_some((fetch, first..first + count))
+    }
 }

@@ -1,12 +1,16 @@
 //! A shard's rows behind the protocol's [`Store`] trait.
 
-use std::{cell::RefCell, sync::Arc};
+use std::{
+    cell::{Cell, RefCell},
+    sync::{Arc, mpsc::Receiver},
+    time::Duration,
+};
 
 use allod_protocol::step::store::{Batch, KEY_MAX_BYTES, Row, Store, StoreFault, View};
 
 use super::{
     cache::{Cache, successor},
-    fetched::{Fetched, Span},
+    fetched::{Fetch, Fetched, Ranges},
     shard::{Change, Found, Shard},
 };
 
@@ -14,9 +18,8 @@ use super::{
 const CACHE_MAX_BYTES: usize = 48 * 1024 * 1024;
 /// Most rows that one statement reads. A row can have a megabyte, and an answer must stay below a gigabyte.
 const PAGE_ROWS: usize = 512;
-/// Most rows that are prefetched under one prefix, and the largest. A stranger decides how much lies there.
-const PREFETCHED_ROWS: u16 = 16;
-const PREFETCHED_VALUE_MAX_BYTES: u16 = 2_048;
+/// The longest wait for rows that are fetched ahead. A revocation may be waiting too.
+const AHEAD_WITHIN: Duration = Duration::from_millis(250);
 /// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
 const CACHED_PREFIXES_MAX: usize = 32;
 /// It is greater than every key.
@@ -30,6 +33,8 @@ pub struct PostgresStore {
     shard: Arc<Shard>,
     cache: RefCell<Cache>,
     fetched: RefCell<Fetched>,
+    /// The rows that are being fetched ahead.
+    ahead: Cell<Option<Receiver<Fetch>>>,
 }
 
 impl PostgresStore {
@@ -43,13 +48,13 @@ impl PostgresStore {
     }
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
-        Self { shard, cache: RefCell::new(Cache::new(max_bytes)), fetched: RefCell::default() }
+        Self { shard, cache: RefCell::new(Cache::new(max_bytes)), fetched: RefCell::default(), ahead: Cell::new(None) }
     }
 
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
         self.shard.ended().map_or(Ok(()), Err)?;
         if let Some(rows) = self.fetched.borrow().read(start, end, limit) {
-            return Ok(rows.to_vec());
+            return Ok(rows);
         }
         let mut cache = self.cache.borrow_mut();
         if let Some(rows) = cache.read(start, end, limit) {
@@ -61,6 +66,13 @@ impl PostgresStore {
         let known_end = cut.or(after).unwrap_or_else(|| END.to_vec());
         cache.learn(&before.as_deref().map(successor).unwrap_or_default(), &known_end, &rows);
         Ok(rows)
+    }
+
+    /// Receives what is being fetched ahead, or gives it up.
+    fn receive_ahead(&self) {
+        if let Some(fetch) = self.ahead.take().and_then(|ahead| ahead.recv_timeout(AHEAD_WITHIN).ok()) {
+            self.fetched.borrow_mut().add(fetch);
+        }
     }
 }
 
@@ -84,48 +96,50 @@ impl View for PostgresStore {
         Ok(rows)
     }
 
+    fn count(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<usize, StoreFault> {
+        // The cache can answer for a few rows.
+        match self.scan(prefix, after, limit.min(PAGE_ROWS))?.len() {
+            PAGE_ROWS => Ok(self.shard.count(&crate::scan_start(prefix, after), &end_of(prefix), limit)?),
+            count => Ok(count),
+        }
+    }
+
     fn is_remote(&self) -> bool {
         true
     }
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+        self.receive_ahead();
         let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
-        let mut starts = Vec::from_iter(prefixes.iter().map(Vec::as_slice));
-        starts.sort_unstable();
-        starts.dedup_by(|longer, start| longer.starts_with(start));
-        starts.retain(|start| {
-            let (end, limit) = (end_of(start), PREFETCHED_ROWS.into());
-            fetched.read(start, &end, limit).is_none() && cache.read(start, &end, limit).is_none()
+        let unknown = prefixes.iter().filter(|start| {
+            let (end, limit) = (end_of(start), Fetch::ROWS_MAX.into());
+            !fetched.knows(start, &end, limit) && cache.read(start, &end, limit).is_none()
         });
-        if starts.is_empty() {
+        let ranges = ranges_of(unknown.cloned().collect());
+        if ranges.starts.is_empty() {
             return Ok(());
         }
-        let ends = Vec::from_iter(starts.iter().map(|start| end_of(start)));
-        let found = self.shard.read_ranges((&starts, &ends), PREFETCHED_ROWS + 1, PREFETCHED_VALUE_MAX_BYTES)?;
-        let (mut found, mut spans) = (found.into_iter().peekable(), Vec::new());
-        for (start, end) in starts.into_iter().zip(ends) {
-            let (mut rows, mut first_unknown) = (Vec::new(), None);
-            while let Some((key, value)) = found.next_if(|(key, _)| *key < end) {
-                match value.filter(|_| first_unknown.is_none() && rows.len() < PREFETCHED_ROWS.into()) {
-                    Some(value) => rows.push((key, value)),
-                    None => first_unknown = first_unknown.or(Some(key)),
-                }
-            }
-            spans.push(Span { start: start.to_vec(), end: first_unknown.unwrap_or(end), rows });
-        }
-        spans.retain(|span| span.start < span.end);
+        let fetch = self.shard.read_ranges(&ranges)?;
         if prefixes.len() > CACHED_PREFIXES_MAX {
-            fetched.add(spans);
+            fetched.add(fetch);
         } else {
-            spans.iter().for_each(|span| cache.learn(&span.start, &span.end, &span.rows));
+            fetch.spans().for_each(|(start, end, rows)| cache.learn(start, end, &rows));
         }
         Ok(())
+    }
+
+    fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
+        if !prefixes.is_empty() {
+            self.ahead.set(Some(self.shard.read_ranges_ahead(ranges_of(prefixes))));
+        }
     }
 }
 
 impl Store for PostgresStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
         crate::refuse_reserved(batch);
+        // Rows that arrived afterwards would be stale.
+        self.receive_ahead();
         self.shard.commit(&Change::of(batch))?;
         for (key, value) in batch.writes() {
             self.fetched.get_mut().forget(key);
@@ -151,6 +165,12 @@ impl Store for PostgresStore {
     fn engine(&self) -> &'static str {
         Self::ENGINE
     }
+}
+
+fn ranges_of(mut prefixes: Vec<Vec<u8>>) -> Ranges {
+    prefixes.sort_unstable();
+    prefixes.dedup_by(|longer, start| longer.starts_with(start));
+    Ranges { ends: prefixes.iter().map(|prefix| end_of(prefix)).collect(), starts: prefixes }
 }
 
 /// The first key after all that begin with this prefix.

@@ -77,14 +77,20 @@ pub(super) const READ: &str = "
     WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
 /// Up to `$6` rows of each range from `$4` to before `$5`. A value of more than `$7` bytes is left out. It returns no
-/// row to a writer that is fenced.
+/// row to a writer that is fenced, or unless the position is from `$3` to `$8`.
 pub(super) const READ_RANGES: &str = "
     SELECT r.keys, r.values FROM allod_store.shard, (
         SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
         FROM unnest($4::bytea[], $5::bytea[]) x(first, beyond), LATERAL (
             SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= first AND key < beyond
             ORDER BY key LIMIT $6) y) r
-    WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
+    WHERE shard = $1 AND writer = $2::text::uuid AND position BETWEEN $3 AND $8";
+
+/// Counts up to `$6` rows from `$4` to before `$5`. It returns no row to a writer that is fenced.
+pub(super) const COUNT_RANGE: &str = "
+    SELECT (SELECT count(*) FROM (
+        SELECT FROM allod_store.sealed WHERE shard = $1 AND key >= $4 AND key < $5 LIMIT $6) x)
+    FROM allod_store.shard WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
 /// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard that is being filled
 /// stays so, since a restore would make a part of its rows ready.

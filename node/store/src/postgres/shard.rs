@@ -91,7 +91,7 @@ pub struct Shard {
     pace: Pace,
     /// Held for the whole of a statement, and while the database is away.
     writer: Mutex<Writer>,
-    /// A connection of its own, so that looking at the shards never delays a commit.
+    /// A connection of its own, so that looking at the shards and reading ahead never delay a commit.
     looking: Mutex<Session>,
     /// Never held during a statement.
     known: Mutex<Known>,

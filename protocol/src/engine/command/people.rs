@@ -9,7 +9,7 @@ use crate::{
         audit::{ActorKind, Deed},
         id::RelationshipId,
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
-        path::FieldPath,
+        path::{FieldPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
     },
@@ -31,8 +31,6 @@ use crate::{
 
 /// Most people in one answer, so that the step stays short.
 const PEOPLE_MAX: usize = 250;
-/// People whose rows are fetched together.
-const PREFETCHED: usize = 50;
 
 impl Live {
     pub(super) fn read_people(
@@ -48,15 +46,15 @@ impl Live {
         }
         let (mut views, mut spent_bytes) = (Vec::new(), 0);
         for (place, id) in people.iter().enumerate().take(PEOPLE_MAX) {
-            if place % PREFETCHED == 0 {
-                loans::prefetch(tx, &people[place..people.len().min(place + PREFETCHED)], usage)?;
+            if place % loans::PREFETCHED == 0 {
+                loans::prefetch(tx, &people[place..], usage)?;
             }
             // Each person has a whole budget, so that what is left out does not depend on who came before.
             let mut budget = Budget { is_small: *usage == Usage::Indexed, ..Budget::default() };
             views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
             let selectors =
                 views.last().into_iter().flat_map(|view: &PersonView| &view.loans).flat_map(|loan| &loan.selectors);
-            spent_bytes += budget.spent_bytes + selectors.map(|selector| selector.text().len()).sum::<usize>();
+            spent_bytes += budget.spent_bytes + selectors.flat_map(Selector::pieces).map(str::len).sum::<usize>();
             if spent_bytes > Budget::MAX_BYTES / 8 {
                 break;
             }

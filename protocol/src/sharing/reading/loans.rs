@@ -16,12 +16,14 @@ use crate::{
         command::{Direction, LoanView, Mode, Usage},
         store::StoreResult,
         table::{Key, Table},
-        tx::Tx,
+        tx::{Tx, prefixes},
     },
 };
 
 /// Cells that are fetched at once. Each may be as large as a value.
 const CELLS_AT_ONCE: usize = 64;
+/// People whose rows are fetched together.
+pub(crate) const PREFETCHED: usize = 50;
 
 /// How much was read of one person, who alone decides how much is lent.
 #[derive(Default)]
@@ -38,19 +40,37 @@ impl Budget {
     const SMALL_BYTES: usize = 64 << 10;
 }
 
-/// Fetches the rows of these people and of their first loans from a remote store, with two round trips.
+/// Fetches the rows of the first [`PREFETCHED`] of these people from a remote store, and has those of the next ones
+/// fetched while these are read.
+///
+/// A person's grants say where the cells are. So the people's own rows are always fetched one round before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
-    const GRANTS_MAX: usize = 4;
-    tx.prefetch([Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants], people.iter().copied())?;
+    const OF_PEOPLE: [Table; 4] = [Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants];
+    const OF_GRANTS: [Table; 2] = [Table::Cells, Table::FieldKeys];
+    let mut rounds = people.chunks(PREFETCHED);
+    let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
     if !tx.is_remote() || *usage == Usage::NoValues {
-        return Ok(());
+        return tx.prefetch(OF_PEOPLE, now.iter().copied());
     }
+    tx.prefetch(OF_PEOPLE, now.iter().chain(next).copied())?;
+    tx.prefetch(OF_GRANTS, first_grants(tx, now)?)?;
+    if !next.is_empty() {
+        let mut ahead = prefixes(OF_GRANTS, first_grants(tx, next)?);
+        ahead.extend(prefixes(OF_PEOPLE, later.iter().copied()));
+        tx.fetch_ahead(ahead);
+    }
+    Ok(())
+}
+
+/// The scoped ids of the first few grants of each of these people.
+fn first_grants(tx: &Tx<'_>, people: &[RelationshipId]) -> StoreResult<Vec<[u8; 16]>> {
+    const GRANTS_MAX: usize = 4;
     let mut grants = Vec::new();
     for person in people {
         let rows = tx.scan_raw(&Key::grants_of(*person), None, GRANTS_MAX)?;
         grants.extend(rows.iter().map(|(key, _)| *person.scope(key.last_id()).as_bytes()));
     }
-    tx.prefetch([Table::Cells, Table::FieldKeys], grants)
+    Ok(grants)
 }
 
 /// The grants of a peer that may be read now, without their values. Each comes with the selectors whose values count.
@@ -143,17 +163,16 @@ pub(crate) fn fill(
     budget: &mut Budget,
 ) -> StoreResult<Vec<u16>> {
     let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
+    let scoped = grant.scoped();
     for place in current.into_iter().filter(|_| grant.mode != Mode::Reference) {
         let (selector, mut after) = (grant.selector(place), None);
         while !budget.is_cut {
             let cells = match selector {
                 Selector::Field(_) => {
-                    let key = Key::cell(grant.scoped(), place, None);
+                    let key = Key::cell(scoped, place, None);
                     Vec::from_iter(tx.get_raw(&key)?.map(|stored| (key, stored)))
                 }
-                Selector::Column { .. } => {
-                    tx.scan_raw(&Key::cells_of(grant.scoped(), place), after.as_ref(), CELLS_AT_ONCE)?
-                }
+                Selector::Column { .. } => tx.scan_raw(&Key::cells_of(scoped, place), after.as_ref(), CELLS_AT_ONCE)?,
             };
             for (key, stored) in &cells {
                 let (record, pseudonym) = record_of(selector, key);

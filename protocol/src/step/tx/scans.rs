@@ -1,4 +1,6 @@
 //! Reads of the rows under a prefix. They see the step's pending writes.
+//!
+//! A remote store is told beforehand which rows will be read, so that it needs fewer round trips.
 
 use super::{Tx, unseal};
 use crate::{
@@ -45,8 +47,46 @@ impl Tx<'_> {
         Ok(self.scan_raw(prefix, None, limit)?.len())
     }
 
+    /// The same for the rows after a key, of which a remote store sends none.
+    pub(crate) fn count_after(&self, prefix: &Key, after: &Key, limit: usize) -> StoreResult<usize> {
+        Overlay::new(self.view, &self.batch).count(prefix.as_bytes(), Some(after.as_bytes()), limit)
+    }
+
     /// Whether there is a row under a prefix.
     pub(crate) fn has_any(&self, prefix: &Key) -> StoreResult<bool> {
         Ok(self.count_up_to(prefix, 1)? > 0)
     }
+
+    /// Whether a read can cost a round trip.
+    pub(crate) fn is_remote(&self) -> bool {
+        self.view.is_remote()
+    }
+
+    /// Lets a remote store fetch the rows of these ids in these tables with one round trip. Work that reads a few rows
+    /// for each of many people calls it first.
+    pub fn prefetch<Id: Into<[u8; 16]>>(
+        &self,
+        tables: impl IntoIterator<Item = impl Into<Key>>,
+        ids: impl IntoIterator<Item = Id>,
+    ) -> StoreResult<()> {
+        if self.is_remote() { self.view.prefetch(&prefixes(tables, ids)) } else { Ok(()) }
+    }
+
+    /// Lets a remote store fetch the rows under these [`prefixes`] while the engine works. [`Self::prefetch`] must
+    /// still be called for them.
+    pub(crate) fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
+        self.view.fetch_ahead(prefixes);
+    }
+}
+
+/// The prefix of each id in each table.
+pub(crate) fn prefixes<Id: Into<[u8; 16]>>(
+    tables: impl IntoIterator<Item = impl Into<Key>>,
+    ids: impl IntoIterator<Item = Id>,
+) -> Vec<Vec<u8>> {
+    let (ids, mut prefixes) = (Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)), Vec::new());
+    for table in tables.into_iter().map(Into::<Key>::into) {
+        prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));
+    }
+    prefixes
 }

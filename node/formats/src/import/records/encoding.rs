@@ -133,7 +133,8 @@ impl Words {
     /// Reads a record up to its fields, and leaves them in `from`.
     pub(super) fn take_head<'b>(&'b self, from: &mut &'b [u8]) -> Option<ImportItem> {
         let Label { kind, about, given } = self.take_label(from)?;
-        let id = RecordId::try_from(self.take_text(from)??.into_owned()).ok()?;
+        let text = self.take_text(from)??;
+        let id = RecordId::parse(&text).ok().filter(|id| id.as_str() == text)?;
         let count = take_number(from).filter(|count| *count <= NATURAL_KEYS_MAX)?;
         let mut likely = Vec::with_capacity(count);
         for _ in 0..count {

@@ -4,8 +4,12 @@
 //! a commit in doubt, since the leader may have it and its replica not.
 
 use std::{
-    collections::BTreeMap,
-    sync::atomic::Ordering,
+    ops::RangeInclusive,
+    sync::{
+        Arc,
+        atomic::Ordering,
+        mpsc::{self, Receiver},
+    },
     thread,
     time::{Duration, Instant, SystemTime},
 };
@@ -19,6 +23,7 @@ use rand_core::Rng;
 use super::{Shard, lock};
 use crate::postgres::{
     database::{DatabaseError, ShardRow, State, beyond_all_positions},
+    fetched::{Fetch, Ranges},
     schema,
     session::{Parameters, Session},
     target::Target,
@@ -191,22 +196,61 @@ impl Shard {
         found().map_err(|_| self.end(Ended::Damaged("table")))
     }
 
-    /// Up to `limit` rows of each range from a start to before its end. A value above `value_max_bytes` is `None`.
-    pub(in crate::postgres) fn read_ranges(
-        &self,
-        (starts, ends): (&[&[u8]], &[Vec<u8>]),
-        limit: u16,
-        value_max_bytes: u16,
-    ) -> Result<BTreeMap<Vec<u8>, Option<Vec<u8>>>, Ended> {
+    /// How many rows lie from `start` to before `end`. It stops at `limit`.
+    pub(in crate::postgres) fn count(&self, start: &[u8], end: &[u8], limit: usize) -> Result<usize, Ended> {
         let Writer { session, id, position } = &mut *lock(&self.writer);
-        let (shard, limit, value_max_bytes) = (i32::from(self.number), i64::from(limit), i32::from(value_max_bytes));
-        let parameters: Parameters<'_> = &[&shard, id, position, &starts, &ends, &limit, &value_max_bytes];
-        let row = self.send_fenced(session, (id, *position), schema::READ_RANGES, parameters)?;
+        let (shard, limit) = (i32::from(self.number), i64::try_from(limit).unwrap_or(i64::MAX));
+        let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
+        let row = self.send_fenced(session, (id, *position), schema::COUNT_RANGE, parameters)?;
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
-        match (row.try_get::<_, Option<Vec<_>>>(0), row.try_get::<_, Option<Vec<_>>>(1)) {
-            (Ok(keys), Ok(values)) => Ok(keys.into_iter().flatten().zip(values.into_iter().flatten()).collect()),
-            _ => Err(self.end(Ended::Damaged("table"))),
-        }
+        let count = row.try_get::<_, i64>(0).ok().and_then(|count| usize::try_from(count).ok());
+        count.ok_or_else(|| self.end(Ended::Damaged("table")))
+    }
+
+    /// The first few rows of each range.
+    pub(in crate::postgres) fn read_ranges(&self, ranges: &Ranges) -> Result<Fetch, Ended> {
+        let Writer { session, id, position } = &mut *lock(&self.writer);
+        let row = self.with_ranges(ranges, id, *position..=*position, |parameters| {
+            self.send_fenced(session, (id, *position), schema::READ_RANGES, parameters)
+        })?;
+        Fetch::new(ranges, &row).map_err(|_| self.end(Ended::Damaged("table")))
+    }
+
+    /// The same on another thread and connection. It tries once, and sends nothing if that fails.
+    ///
+    /// The rows are those of the last commit, so the caller must receive or drop them before it changes any. Heartbeats
+    /// may move the position meanwhile.
+    pub(in crate::postgres) fn read_ranges_ahead(self: &Arc<Self>, ranges: Ranges) -> Receiver<Fetch> {
+        let (shard, (sender, receiver)) = (Arc::clone(self), mpsc::channel());
+        let (id, position) = {
+            let writer = lock(&self.writer);
+            (writer.id.clone(), writer.position)
+        };
+        let read = move || {
+            // Threads must not pile up behind a connection that hangs.
+            let mut session = shard.looking.try_lock().ok()?;
+            let send = |parameters: Parameters<'_>| session.query(schema::READ_RANGES, parameters);
+            let row = shard.with_ranges(&ranges, &id, position..=i64::MAX, send).ok()?.pop()?;
+            drop(session);
+            sender.send(Fetch::new(&ranges, &row).ok()?).ok()
+        };
+        let _ = thread::Builder::new().name("read-ahead".to_owned()).spawn(read);
+        receiver
+    }
+
+    /// Hands `send` the parameters of [`schema::READ_RANGES`].
+    fn with_ranges<T>(
+        &self,
+        Ranges { starts, ends }: &Ranges,
+        id: &str,
+        positions: RangeInclusive<i64>,
+        send: impl FnOnce(Parameters<'_>) -> T,
+    ) -> T {
+        let (shard, (first, last)) = (i32::from(self.number), positions.into_inner());
+        // The row beyond the last one tells whether there are more.
+        let (limit, value_max_bytes) = (i64::from(Fetch::ROWS_MAX) + 1, i32::from(Fetch::VALUE_MAX_BYTES));
+        self.calls.reads.fetch_add(1, Ordering::Relaxed);
+        send(&[&shard, &id, &first, starts, ends, &limit, &value_max_bytes, &last])
     }
 
     /// Sends a statement that returns one row to the writer, and none to anybody else.
