@@ -104,6 +104,8 @@ json_structs! {
         contact?: Option<OwnContactJson>,
         /// Their shard, if the company has several.
         shard?: Option<u8>,
+        /// Whether the company's restore keeps what they lend away for now.
+        paused?: bool,
         /// What may be read now. With a purpose, only what is lent for it.
         lent: Vec<ListedLoanJson>,
         /// What the customer did last.

@@ -109,6 +109,8 @@ fn row(one: &ListedCustomerJson) -> Row {
     };
     let lends = if one.state.is(PeerState::Closed) {
         translate("customers-closed")
+    } else if one.paused {
+        translate("customers-paused")
     } else {
         one.lent.iter().map(loan).join("; ")
     };

@@ -56,6 +56,7 @@ customers-self-named = name they gave
 customers-number = No. { $number }
 customers-closed = no longer connected
 customers-frozen = nothing can be shared at the moment
+customers-paused = paused since your restore
 customers-nothing = nothing lent
 customers-more = others
 

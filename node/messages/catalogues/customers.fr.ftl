@@ -56,6 +56,7 @@ customers-self-named = se présente sous ce nom
 customers-number = n° { $number }
 customers-closed = n’a plus de lien avec vous
 customers-frozen = rien ne peut être partagé pour le moment
+customers-paused = en pause depuis votre restauration
 customers-nothing = ne prête rien
 customers-more = d’autres
 

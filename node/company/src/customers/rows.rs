@@ -41,6 +41,7 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
         since: Some(Time(view.since)),
         contact: None,
         shard: None,
+        paused: view.is_paused,
         lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
         last: roster.last_deed(view.id).as_ref().map(Into::into),
     }
@@ -57,6 +58,7 @@ pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson 
         since: None,
         contact: Some(OwnContactJson { record, fields }),
         shard: None,
+        paused: false,
         lent: Vec::new(),
         last: None,
     }

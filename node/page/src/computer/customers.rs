@@ -129,6 +129,8 @@ fn row(one: &ListedCustomerJson) -> Markup {
             td {
                 @if one.state.is(PeerState::Frozen) {
                     (late_line("customers-frozen"))
+                } @else if one.paused {
+                    (aside("customers-paused"))
                 } @else if one.connected && one.lent.is_empty() {
                     (aside("customers-nothing"))
                 }

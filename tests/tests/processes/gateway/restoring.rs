@@ -47,12 +47,16 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     assert_eq!((&person["state"], &person["lent"]), (&json!("paused"), &json!([])));
     assert_eq!(person["paused"][0]["paths"], json!(["contact/me/city"]));
     assert_eq!(back.get(&key, "/v1/people")["items"][0]["state"], "paused");
+    let table = page.get("/customers").body;
+    assert!(table.contains("paused since your restore") && !table.contains("nothing lent"), "{table}");
+    assert_eq!(back.node.does("customers")["items"][0]["paused"], true);
     back.ok(&key, &invoice(2), total());
 
     ana.start();
     until("her pause is ended", 60, || back.node.tries("sync").is_ok() && ana.tries("resume shop --yes").is_ok());
     until("the city is back", 30, || back.lent(&key, &id) == json!({ "city": "Arles" }));
     assert_eq!(back.get(&key, &format!("/v1/people/{id}"))["state"], "paired");
+    assert!(!page.get("/customers").body.contains("paused since your restore"));
     let metrics = back.call(&key, "GET /metrics", Value::Null).body;
     assert!(metrics.contains("allod_customers{state=\"back\"} 1\n"), "{metrics}");
     back.ok(&key, &invoice(3), total());
