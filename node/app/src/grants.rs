@@ -7,7 +7,6 @@ use allod_api::{
     PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, UsedJson, convert_all, told,
 };
 use allod_protocol::{
-    model::sorting::OrderBy,
     operations::view,
     sharing::terms::choice::Loan,
     step::command::{self, GrantState, Lending, Missing, Mode, Page},
@@ -139,7 +138,7 @@ async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
         #[cfg(not(target_arch = "wasm32"))]
         (Some(path), None) if api.is_company() => {
             let mut grants = crate::listings::all(&api, view::stepwise::Access(field_path(&path)?)).await?;
-            grants.order_by_key(|grant| grant.from);
+            grants.sort_by_key(|grant| grant.from);
             Ok(Items::all(grants))
         }
         (Some(path), None) => api.answer(view::AccessField { path: field_path(&path)? }).await,
