@@ -254,6 +254,20 @@ fn enter(node: &Node) -> Http {
 }
 
 #[test]
+fn a_late_refresh_of_a_screen_that_was_left_puts_no_message_on_the_next_one() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let (mut page, pairing) = (enter(&alice), "/connect/v-aaaaaaaaaaaaaaaaaaaaaaaaaa");
+    page.headers = "X-By-Itself: 1\r\n".to_owned();
+    assert_eq!(page.get(pairing).status, 205);
+    page.headers.clear();
+    assert!(!page.get("/data").body.contains("was interrupted"));
+    // A screen that is still open is loaded again, and then tells her.
+    assert!(page.get(pairing).head.contains("location: /connect"));
+    assert!(page.get("/connect").body.contains("was interrupted"));
+}
+
+#[test]
 fn another_user_is_refused_even_with_the_link_and_the_cookie() {
     if allod_platform::home::own_user().0 != "0" {
         return println!("skipped: only root can be another user");

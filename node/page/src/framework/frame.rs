@@ -164,7 +164,13 @@ impl PageContext {
     }
 
     /// Redirects to a screen that begins with this sentence.
+    ///
+    /// A refresh only has the script load its screen again. That screen may have been left meanwhile, and the sentence
+    /// would then wait for one that it is not about.
     pub fn tell(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
+        if self.is_refresh() {
+            return StatusCode::RESET_CONTENT.into_response();
+        }
         self.say_next(said);
         go(path)
     }

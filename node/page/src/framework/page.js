@@ -53,7 +53,7 @@ function enhance(browser) {
       try {
         const answer = await browser.fetch(browser.here, { headers: { "x-by-itself": "1" } });
         if (leaving || browser.isBusy?.() || browser.left?.aborted) again = true;
-        else if (answer.redirected || answer.status === 403) return browser.replace(answer.url);
+        else if (answer.redirected || [205, 403].includes(answer.status)) return browser.replace(answer.url);
         else if (answer.ok) {
           const page = browser.parse(await answer.text());
           patch(main, page.querySelector("main"));
