@@ -92,6 +92,7 @@ pub struct Grant {
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kept {
+    /// No system does, or the note that one does still waits among the counts of uses.
     No,
     Untold,
     Told,

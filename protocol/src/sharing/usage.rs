@@ -78,6 +78,8 @@ const REASONS_MAX: usize = SELECTORS_MAX / 2;
 const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fichier";
 /// It stands in the key of a download's count, in place of a reason's tag. No reason that a reader gives can have it.
 const DOWNLOAD_TAG: [u8; 16] = [0; 16];
+/// The same for the note that a system keeps a grant's values.
+const KEPT_TAG: [u8; 16] = [1; 16];
 /// The key of a stored report has this byte more if it is about a download. Older releases still read the row.
 const DOWNLOAD_MARK: u8 = 1;
 
@@ -129,6 +131,18 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> 
         let (key, now) = (Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG), tx.wall());
         let before = tx.get(&key)?.unwrap_or(Count { count: 0, from: now, to: now, reason: DOWNLOAD_REASON.into() });
         tx.put(&key, &Count { count: before.count + 1, to: before.to.max(now), ..before });
+    }
+    Ok(())
+}
+
+/// Notes that a system keeps this grant's values, until the next report tells the lender.
+///
+/// The note lies among the counts. A mirror's first fill writes one for every loan, and a database adds neighbouring
+/// rows ten times as fast as it changes rows that lie scattered, as those of grants do.
+pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
+    let (key, now) = (Key::uses(grant.relationship, grant.id, 0, KEPT_TAG), tx.wall());
+    if !tx.has(&key)? {
+        tx.put(&key, &Count { count: 0, from: now, to: now, reason: String::new() });
     }
     Ok(())
 }
@@ -199,7 +213,8 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let grant_id = GrantId::from_bytes(key.sixteen(16));
         let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
         tx.delete(&key);
-        if let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? {
+        let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? else { continue };
+        if key.last_id() != KEPT_TAG {
             let line = UseLine {
                 grant: grant_id,
                 selector,
@@ -212,8 +227,10 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
             lines.push((line, UseNote { reason: count.reason, kept: false }, went));
             grant.uses = grant.uses.saturating_add(count.count);
             grant.last_use = Some(count.to);
-            grant.save(tx);
+        } else if grant.kept == Kept::No {
+            grant.kept = Kept::Untold;
         }
+        grant.save(tx);
     }
     add_kept(tx, relationship, &mut lines)?;
     if lines.is_empty() {

@@ -190,6 +190,35 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
 }
 
 #[test]
+fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_behind_her() {
+    let Some(company) = Company::new(binary()) else { return };
+    let (shard, mut batch) = (shard_with_people(&company, 80), Batch::new());
+    (2..200).for_each(|row| batch.put(row_of(45, row), vec![2]));
+    PostgresStore::new(shard.clone()).commit(&batch).unwrap();
+    let prefixes = |people: std::ops::Range<u16>| Vec::from_iter(people.map(|person| row_of(person, 0)[..3].to_vec()));
+    let reads = || shard.calls().reads.load(Ordering::Relaxed);
+
+    // Only a range of neighbours has the rows of somebody who was not asked for.
+    let without_seventh = [prefixes(0..7), prefixes(8..40)].concat();
+    eventually("a range that came ahead", 60, || {
+        let store = PostgresStore::new(shard.clone());
+        store.fetch_ahead(without_seventh.clone());
+        store.prefetch(&without_seventh).unwrap();
+        let before = reads();
+        assert_eq!(store.get(&row_of(7, 1)).unwrap(), Some(vec![1]));
+        (reads() == before).then_some(())
+    });
+
+    let (store, crowded) = (PostgresStore::new(shard.clone()), prefixes(40..80));
+    store.fetch_ahead(crowded.clone());
+    store.prefetch(&crowded).unwrap();
+    let before = reads();
+    assert!(prefixes(46..80).iter().all(|prefix| store.scan(prefix, None, 10).unwrap().len() == 2));
+    assert_eq!(reads(), before, "those behind her are still fetched together");
+    assert_eq!(store.scan(&crowded[5], None, usize::MAX).unwrap().len(), 200);
+}
+
+#[test]
 fn a_long_range_is_counted_without_reading_it() {
     let Some(company) = Company::new(binary()) else { return };
     let shard = shard_with_people(&company, 5_000);

@@ -44,6 +44,9 @@ const ADVANCE: &str = "UPDATE allod.writer SET position = position + 2, at = now
 const TAKE_OVER: &str = "
     INSERT INTO allod.writer AS w VALUES ($1, $2, now())
     ON CONFLICT (node) DO UPDATE SET position = excluded.position, at = excluded.at WHERE w.position < $2";
+const HAVE_ROWS: &str = "
+    SELECT EXISTS (SELECT FROM allod.held WHERE person = ANY($1))
+        OR EXISTS (SELECT FROM allod.lent WHERE person = ANY($1))";
 /// `NOT IN` would take quadratic time for somebody who lends more keys than fit into the server's working memory.
 const DROP_RECORDS: &str = "
     DELETE FROM allod.lent l USING (
@@ -56,7 +59,8 @@ const DROP_LOANS: &str = "
     WHERE (h.person, h.grant_id) = (x.person, x.grant_id)";
 const PUT_LOANS: &str = "
     INSERT INTO allod.held AS h (node, person, grant_id, customer, purpose, ends, readable_until, is_cut)
-    SELECT $1, * FROM unnest($2, $3, $4, $5, $6, $7, $8)
+    SELECT $1, * FROM unnest($2, $3, $4, $5, $6, $7, $8)";
+const OR_CHANGE_LOANS: &str = "
     ON CONFLICT (person, grant_id) DO UPDATE SET node = excluded.node, customer = excluded.customer,
         purpose = excluded.purpose, ends = excluded.ends, readable_until = excluded.readable_until,
         is_cut = excluded.is_cut
@@ -64,7 +68,8 @@ const PUT_LOANS: &str = "
         (excluded.node, excluded.customer, excluded.purpose, excluded.ends, excluded.readable_until, excluded.is_cut)";
 const PUT_RECORDS: &str = "
     INSERT INTO allod.lent AS l (person, grant_id, kind, record, fields, changed_at)
-    SELECT p, g, k, r, f::jsonb, least(a, now()) FROM unnest($1, $2, $3, $4, $5, $6) x(p, g, k, r, f, a)
+    SELECT p, g, k, r, f::jsonb, least(a, now()) FROM unnest($1, $2, $3, $4, $5, $6) x(p, g, k, r, f, a)";
+const OR_CHANGE_RECORDS: &str = "
     ON CONFLICT (person, grant_id, kind, record) DO UPDATE
     SET fields = excluded.fields, changed_at = excluded.changed_at WHERE l.fields <> excluded.fields";
 const PEOPLE: &str = "SELECT DISTINCT person FROM allod.held WHERE node = $1 AND person > $2 ORDER BY person LIMIT $3";
@@ -294,8 +299,13 @@ impl Tx<'_> {
         let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
         let (kinds, names) = (column(&records, |row| &row.2.kind), column(&records, |row| &row.2.id));
         let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
-        self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat()).await?;
-        self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
+        // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
+        let are_new = people.len() > 1 && self.query::<bool>(HAVE_ROWS, &[texts(&ids)]).await? == [false];
+        if !are_new {
+            self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat()).await?;
+            self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
+        }
+        let put = |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
         let (customers, purposes) = (column(&loans, |row| &row.1.customer), column(&loans, |row| &row.2.purpose));
         let (ends, untils) = (column(&loans, |row| row.2.ends), column(&loans, |row| row.2.readable_until));
         let are_cut = column(&loans, |row| row.1.is_cut);
@@ -309,10 +319,11 @@ impl Tx<'_> {
             (&untils, Type::TIMESTAMPTZ_ARRAY),
             (&are_cut, Type::BOOL_ARRAY),
         ];
-        self.execute(PUT_LOANS, &held).await?;
+        self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held).await?;
         let (fields, dates) = (column(&records, |row| &row.2.fields), column(&records, |row| row.2.as_of));
         let record_values = [texts(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
-        self.execute(PUT_RECORDS, &[&record_keys[..], &record_values].concat()).await.map(drop)
+        let lent = [&record_keys[..], &record_values].concat();
+        self.execute(&put(PUT_RECORDS, OR_CHANGE_RECORDS), &lent).await.map(drop)
     }
 }
 

@@ -4,9 +4,10 @@ use std::time::{Duration, SystemTime};
 
 use allod_formats::json::to_json;
 use allod_protocol::{
-    model::{id::RelationshipId, time::Timestamp},
+    model::{id::RelationshipId, path::FieldName, time::Timestamp, value::Value},
     step::command::PersonView,
 };
+use serde::Serializer as _;
 use serde_json::Value as Json;
 
 /// The last second of the year 9999, which stands for "no limit". Programs that read the mirror know no later time.
@@ -64,8 +65,7 @@ impl From<PersonView> for Person {
         let loans = if view.is_paused { view.withheld } else { view.loans };
         let loans = loans.into_iter().map(|loan| {
             let records = loan.records.into_iter().map(|(path, fields)| {
-                let fields = fields.into_iter().map(|(name, value)| (name.into(), without_nul(to_json(&value))));
-                let fields = Json::Object(fields.collect()).to_string();
+                let fields = object(&fields);
                 Record { kind: path.kind.into(), id: text(path.id.to_string()), fields, as_of: loan.as_of.map(time) }
             });
             Loan {
@@ -82,6 +82,14 @@ impl From<PersonView> for Person {
 
 pub(super) fn rows_of(people: Vec<PersonView>) -> Vec<Person> {
     people.into_iter().map(Person::from).collect()
+}
+
+/// Writes the members one by one, since a map would hash and copy each name.
+fn object(fields: &[(FieldName, Value)]) -> String {
+    let members = fields.iter().map(|(name, value)| (name.as_str(), without_nul(to_json(value))));
+    let mut writer = serde_json::Serializer::new(Vec::with_capacity(256));
+    writer.collect_map(members).expect("names are text, and a vector takes all bytes");
+    String::from_utf8(writer.into_inner()).expect("JSON is text")
 }
 
 fn time(time: Timestamp) -> SystemTime {

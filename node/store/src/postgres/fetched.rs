@@ -7,14 +7,56 @@ use std::{collections::VecDeque, ops::Range};
 
 use allod_protocol::step::store::Row;
 
+use super::rows::end_of;
+
 /// The fetches that are kept, which is more than one step makes, and the bytes of all but the newest.
 const FETCHES_MAX: usize = 6;
 const OLDER_MAX_BYTES: usize = 4 << 20;
 
+/// Prefixes of one table are read as one range if there are this many, and the ids in them lie as close together as
+/// neighbours among [`CROWD_MIN`] random ones. That saves the database a search of its index for each.
+const NEIGHBOURS_MIN: usize = 32;
+const CROWD_MIN: u64 = 2_000;
+/// The rows that such a range may have for each of its prefixes. With more, too many of them are probably not wanted.
+const NEIGHBOUR_ROWS_MAX: usize = 3;
+
 /// Ranges of keys, each from its start to before its end. They are in order, and don't overlap.
+#[derive(Default)]
 pub(super) struct Ranges {
     pub(super) starts: Vec<Vec<u8>>,
     pub(super) ends: Vec<Vec<u8>>,
+    /// The most rows that are kept of each.
+    pub(super) limits: Vec<usize>,
+}
+
+impl Ranges {
+    /// The ranges that cover these prefixes. Neighbours share one in the tables for which `may_join` says so.
+    pub(super) fn of(mut prefixes: Vec<Vec<u8>>, mut may_join: impl FnMut(u8) -> bool) -> Self {
+        prefixes.sort_unstable();
+        prefixes.dedup_by(|longer, start| longer.starts_with(start));
+        let mut ranges = Self::default();
+        for table in prefixes.chunk_by(|one, other| one.first() == other.first()) {
+            match table {
+                [first, .., last] if are_neighbours(first, last, table.len()) && may_join(first[0]) => {
+                    ranges.add(first, last, table.len() * NEIGHBOUR_ROWS_MAX);
+                }
+                _ => table.iter().for_each(|prefix| ranges.add(prefix, prefix, Fetch::ROWS_MAX)),
+            }
+        }
+        ranges
+    }
+
+    fn add(&mut self, first: &[u8], last: &[u8], limit: usize) {
+        self.starts.push(first.to_vec());
+        self.ends.push(end_of(last));
+        self.limits.push(limit);
+    }
+}
+
+fn are_neighbours(first: &[u8], last: &[u8], count: usize) -> bool {
+    let place = |prefix: &[u8]| Some(u64::from(u16::from_be_bytes(*prefix.get(1..)?.first_chunk()?)));
+    let width = place(last).zip(place(first)).map(|(last, first)| last - first);
+    count >= NEIGHBOURS_MIN && width.is_some_and(|width| width * CROWD_MIN <= (count as u64) << u16::BITS)
 }
 
 /// What one statement found in some [`Ranges`]. Its bytes share one buffer, since allocating each key and value would
@@ -36,8 +78,8 @@ struct Span {
 }
 
 impl Fetch {
-    /// Most rows that are fetched of one range, and the largest. A stranger decides how much lies there.
-    pub(super) const ROWS_MAX: u16 = 16;
+    /// Most rows that are fetched of one prefix, and the largest. A stranger decides how much lies there.
+    pub(super) const ROWS_MAX: usize = 16;
     pub(super) const VALUE_MAX_BYTES: u16 = 2_048;
 
     /// Reads the answer to [`super::schema::READ_RANGES`].
@@ -52,10 +94,10 @@ impl Fetch {
         // The starts lie side by side, since each read searches them.
         let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
         let mut found = found.into_iter().peekable();
-        for (start, end) in starts.into_iter().zip(&ranges.ends) {
+        for ((start, end), limit) in starts.into_iter().zip(&ranges.ends).zip(&ranges.limits) {
             let (first, mut first_unknown) = (fetch.rows.len(), None);
             while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
-                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < Self::ROWS_MAX.into()) {
+                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < *limit) {
                     Some(value) => {
                         let row = (fetch.keep(key), fetch.keep(value));
                         fetch.rows.push(row);

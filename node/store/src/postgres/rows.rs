@@ -22,6 +22,8 @@ const PAGE_ROWS: usize = 512;
 const AHEAD_WITHIN: Duration = Duration::from_millis(250);
 /// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
 const CACHED_PREFIXES_MAX: usize = 32;
+/// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for this many rounds.
+const ROUNDS_APART: u8 = 16;
 /// It is greater than every key.
 const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 
@@ -35,6 +37,8 @@ pub struct PostgresStore {
     fetched: RefCell<Fetched>,
     /// The rows that are being fetched ahead.
     ahead: Cell<Option<Receiver<Fetch>>>,
+    /// What is left of [`ROUNDS_APART`], by a table's byte.
+    rounds_apart: RefCell<[u8; 256]>,
 }
 
 impl PostgresStore {
@@ -48,7 +52,8 @@ impl PostgresStore {
     }
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
-        Self { shard, cache: RefCell::new(Cache::new(max_bytes)), fetched: RefCell::default(), ahead: Cell::new(None) }
+        let (cache, rounds_apart) = (RefCell::new(Cache::new(max_bytes)), RefCell::new([0; 256]));
+        Self { shard, cache, fetched: RefCell::default(), ahead: Cell::new(None), rounds_apart }
     }
 
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
@@ -111,16 +116,24 @@ impl View for PostgresStore {
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         self.receive_ahead();
         let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
-        let unknown = prefixes.iter().filter(|start| {
-            let (end, limit) = (end_of(start), Fetch::ROWS_MAX.into());
-            !fetched.knows(start, &end, limit) && cache.read(start, &end, limit).is_none()
-        });
-        let ranges = ranges_of(unknown.cloned().collect());
+        let is_fetched = |start: &Vec<u8>| fetched.knows(start, &end_of(start), Fetch::ROWS_MAX);
+        // What came ahead has a table's last prefix only if it has those before it, except for a few that are large.
+        let is_many = prefixes.len() > CACHED_PREFIXES_MAX;
+        let mut tables = prefixes.chunk_by(|one, other| one.first() == other.first());
+        if is_many && tables.all(|table| table.len() > 1 && table.last().is_some_and(is_fetched)) {
+            return Ok(());
+        }
+        let is_unknown =
+            |start: &&Vec<u8>| !is_fetched(start) && cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
+        let ranges = Ranges::of(prefixes.iter().filter(is_unknown).cloned().collect(), |_| false);
         if ranges.starts.is_empty() {
             return Ok(());
         }
         let fetch = self.shard.read_ranges(&ranges)?;
-        if prefixes.len() > CACHED_PREFIXES_MAX {
+        if is_many {
+            for table in ranges.starts.iter().filter_map(|start| start.first()) {
+                self.rounds_apart.borrow_mut()[usize::from(*table)] = ROUNDS_APART;
+            }
             fetched.add(fetch);
         } else {
             fetch.spans().for_each(|(start, end, rows)| cache.learn(start, end, &rows));
@@ -130,7 +143,11 @@ impl View for PostgresStore {
 
     fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         if !prefixes.is_empty() {
-            self.ahead.set(Some(self.shard.read_ranges_ahead(ranges_of(prefixes))));
+            let ranges = Ranges::of(prefixes, |table| {
+                let left = &mut self.rounds_apart.borrow_mut()[usize::from(table)];
+                std::mem::replace(left, left.saturating_sub(1)) == 0
+            });
+            self.ahead.set(Some(self.shard.read_ranges_ahead(ranges)));
         }
     }
 }
@@ -167,14 +184,8 @@ impl Store for PostgresStore {
     }
 }
 
-fn ranges_of(mut prefixes: Vec<Vec<u8>>) -> Ranges {
-    prefixes.sort_unstable();
-    prefixes.dedup_by(|longer, start| longer.starts_with(start));
-    Ranges { ends: prefixes.iter().map(|prefix| end_of(prefix)).collect(), starts: prefixes }
-}
-
 /// The first key after all that begin with this prefix.
-fn end_of(prefix: &[u8]) -> Vec<u8> {
+pub(super) fn end_of(prefix: &[u8]) -> Vec<u8> {
     match prefix.iter().rposition(|byte| *byte < u8::MAX) {
         Some(last) => [&prefix[..last], &[prefix[last] + 1]].concat(),
         None => END.to_vec(),

@@ -81,9 +81,9 @@ pub(super) const READ: &str = "
 pub(super) const READ_RANGES: &str = "
     SELECT r.keys, r.values FROM allod_store.shard, (
         SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
-        FROM unnest($4::bytea[], $5::bytea[]) x(first, beyond), LATERAL (
+        FROM unnest($4::bytea[], $5::bytea[], $6::bigint[]) x(first, beyond, most), LATERAL (
             SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= first AND key < beyond
-            ORDER BY key LIMIT $6) y) r
+            ORDER BY key LIMIT most) y) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position BETWEEN $3 AND $8";
 
 /// Counts up to `$6` rows from `$4` to before `$5`. It returns no row to a writer that is fenced.

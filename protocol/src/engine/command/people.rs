@@ -13,7 +13,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, case::Case, chosen::Chosen, incarnation, relationship::Relationship},
+    peer::{about, chosen::Chosen, incarnation, relationship::Relationship},
     sharing::{
         audit, downloads,
         grant::Kept,
@@ -133,8 +133,7 @@ impl Live {
                         places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
                     }
                     Usage::Kept if !places.is_empty() && grant.kept == Kept::No => {
-                        grant.kept = Kept::Untold;
-                        grant.save(tx);
+                        usage::note_kept(tx, &grant)?;
                         is_untold = true;
                     }
                     Usage::Passed { to, reason } if !places.is_empty() => {

@@ -45,18 +45,19 @@ impl Budget {
 ///
 /// A person's grants say where the cells are. So the people's own rows are always fetched one round before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
-    const OF_PEOPLE: [Table; 4] = [Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants];
     const OF_GRANTS: [Table; 2] = [Table::Cells, Table::FieldKeys];
+    let of_people = [Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants];
+    let of_people = of_people.into_iter().chain((*usage == Usage::Kept).then_some(Table::Uses));
     let mut rounds = people.chunks(PREFETCHED);
     let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
     if !tx.is_remote() || *usage == Usage::NoValues {
-        return tx.prefetch(OF_PEOPLE, now.iter().copied());
+        return tx.prefetch(of_people, now.iter().copied());
     }
-    tx.prefetch(OF_PEOPLE, now.iter().chain(next).copied())?;
+    tx.prefetch(of_people.clone(), now.iter().chain(next).copied())?;
     tx.prefetch(OF_GRANTS, first_grants(tx, now)?)?;
     if !next.is_empty() {
         let mut ahead = prefixes(OF_GRANTS, first_grants(tx, next)?);
-        ahead.extend(prefixes(OF_PEOPLE, later.iter().copied()));
+        ahead.extend(prefixes(of_people, later.iter().copied()));
         tx.fetch_ahead(ahead);
     }
     Ok(())

@@ -191,6 +191,28 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
 }
 
 #[test]
+fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
+    let (mut world, alice, crm, _) = lent(3_016);
+    let (shop, people) = (crm.node, Vec::from_iter(crm.copy.keys().copied()));
+    world.set(alice, EMAIL, "alice@example.org");
+    world.grant_on(alice, shop, [EMAIL], Terms::default());
+    world.settle();
+    world.crash(alice);
+    world.run_for(A_WHILE);
+    for _ in 0..2 {
+        world.done(shop, ReadPeople { people: people.clone(), purposes: None, usage: Usage::Kept });
+    }
+    world.crash(shop);
+    world.start(shop);
+    world.start(alice);
+    world.run_for(A_WHILE);
+    world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept });
+    world.run_for(A_WHILE);
+    let used = world.used(alice, shop).into_iter().filter(|used| used.path == EMAIL);
+    assert_eq!(Vec::from_iter(used.map(|used| (used.kept, used.count))), [(true, 0)]);
+}
+
+#[test]
 fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     let (mut world, alice, mut crm, grant) = lent(3_007);
     let shop = crm.node;

@@ -241,16 +241,17 @@ impl Shard {
     /// Hands `send` the parameters of [`schema::READ_RANGES`].
     fn with_ranges<T>(
         &self,
-        Ranges { starts, ends }: &Ranges,
+        Ranges { starts, ends, limits }: &Ranges,
         id: &str,
         positions: RangeInclusive<i64>,
         send: impl FnOnce(Parameters<'_>) -> T,
     ) -> T {
         let (shard, (first, last)) = (i32::from(self.number), positions.into_inner());
         // The row beyond the last one tells whether there are more.
-        let (limit, value_max_bytes) = (i64::from(Fetch::ROWS_MAX) + 1, i32::from(Fetch::VALUE_MAX_BYTES));
+        let limits = Vec::from_iter(limits.iter().map(|limit| i64::try_from(limit + 1).unwrap_or(i64::MAX)));
+        let value_max_bytes = i32::from(Fetch::VALUE_MAX_BYTES);
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
-        send(&[&shard, &id, &first, starts, ends, &limit, &value_max_bytes, &last])
+        send(&[&shard, &id, &first, starts, ends, &limits, &value_max_bytes, &last])
     }
 
     /// Sends a statement that returns one row to the writer, and none to anybody else.
