@@ -164,13 +164,26 @@ impl Fetched {
         self.find(start, end, limit).map(|(fetch, rows)| fetch.copy(&rows))
     }
 
-    /// Whether [`Self::read`] would answer.
-    pub(super) fn knows(&self, start: &[u8], end: &[u8], limit: usize) -> bool {
-        self.find(start, end, limit).is_some()
+    /// Those of these prefixes whose first few rows it does not know.
+    pub(super) fn unknown<'a>(&self, prefixes: &'a [Vec<u8>]) -> impl Iterator<Item = &'a Vec<u8>> {
+        // Neighbours share a span, so the last one is tried first.
+        let mut last: Range<&[u8]> = &[]..&[];
+        prefixes.iter().filter(move |prefix| {
+            if last.contains(&prefix.as_slice()) && !last.end.starts_with(prefix) {
+                return false;
+            }
+            let Some((fetch, span)) = self.span_of(prefix) else { return true };
+            last = fetch.at(&span.start)..fetch.at(&span.end);
+            last.end.starts_with(prefix) && self.find(prefix, &end_of(prefix), Fetch::ROWS_MAX).is_none()
+        })
+    }
+
+    fn span_of(&self, key: &[u8]) -> Option<(&Fetch, &Span)> {
+        self.0.iter().find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(key)?])))
     }
 
     fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
-        let (fetch, span) = self.0.iter().find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(start)?])))?;
+        let (fetch, span) = self.span_of(start)?;
         let rows = &fetch.rows[span.rows.clone()];
         let [first, beyond] = [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
         let (first, count) = (span.rows.start + first, beyond.saturating_sub(first).min(limit));

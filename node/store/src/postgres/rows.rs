@@ -116,21 +116,13 @@ impl View for PostgresStore {
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         self.receive_ahead();
         let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
-        let is_fetched = |start: &Vec<u8>| fetched.knows(start, &end_of(start), Fetch::ROWS_MAX);
-        // What came ahead has a table's last prefix only if it has those before it, except for a few that are large.
-        let is_many = prefixes.len() > CACHED_PREFIXES_MAX;
-        let mut tables = prefixes.chunk_by(|one, other| one.first() == other.first());
-        if is_many && tables.all(|table| table.len() > 1 && table.last().is_some_and(is_fetched)) {
-            return Ok(());
-        }
-        let is_unknown =
-            |start: &&Vec<u8>| !is_fetched(start) && cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
-        let ranges = Ranges::of(prefixes.iter().filter(is_unknown).cloned().collect(), |_| false);
+        let is_not_cached = |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
+        let ranges = Ranges::of(fetched.unknown(prefixes).filter(is_not_cached).cloned().collect(), |_| false);
         if ranges.starts.is_empty() {
             return Ok(());
         }
         let fetch = self.shard.read_ranges(&ranges)?;
-        if is_many {
+        if prefixes.len() > CACHED_PREFIXES_MAX {
             for table in ranges.starts.iter().filter_map(|start| start.first()) {
                 self.rounds_apart.borrow_mut()[usize::from(*table)] = ROUNDS_APART;
             }
