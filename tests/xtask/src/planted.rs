@@ -34,10 +34,12 @@ allod-tests.path = "../tests"
 
 /// Most bugs are planted in the engine, and one test is too short to repay its optimisation.
 const SETTINGS: &str = r#"
+[profile.dev]
+incremental = true
+
 [profile.dev.package.allod-protocol]
 opt-level = 0
 codegen-units = 256
-incremental = true
 "#;
 
 /// How a test ended.
