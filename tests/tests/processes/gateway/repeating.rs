@@ -41,8 +41,11 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
     let grant = text(&ana.does(&format!("answer {} --yes", text(&first["ask"])))["grant"]);
     shop.node.awaits("contact/me/street", "Ana", "Quai");
     let (label, passed, to) = (named(&key, "3"), post("passed"), json!({ "to": "DPD" }));
-    let handed = shop.ok(&label, &passed, to.clone());
-    assert_eq!(shop.ok(&label, &passed, to.clone()), handed);
+    let [mut handed, mut again] = [(); 2].map(|()| shop.ok(&label, &passed, to.clone()));
+    // A repetition reads the loan again, and each word of hers in between renews its lease.
+    let [earlier, later] = [&mut handed, &mut again].map(|answer| answer["lent"][0]["readable_until"].take());
+    let [earlier, later] = [earlier, later].map(|until| text(&until).parse::<jiff::Timestamp>().unwrap());
+    assert_eq!((again, earlier <= later), (handed, true));
 
     // She does not acknowledge the next request, so the shop dies between its change and its answer.
     ana.daemon().signal("STOP");
