@@ -8,6 +8,7 @@ use std::{
     fs,
     io::{Read, Seek, SeekFrom, Write},
     path::Path,
+    sync::LazyLock,
 };
 
 use allod_protocol::step::store::{Batch, StoreFault};
@@ -24,8 +25,16 @@ fn key(number: u32) -> Vec<u8> {
 
 /// A unique value for this number. One in a hundred is long.
 fn value(number: u32) -> Vec<u8> {
-    let length = if number.is_multiple_of(100) { 10_000 } else { 200 };
-    Sha256::digest(number.to_be_bytes()).iter().copied().cycle().take(length).collect()
+    // Each of several hundred trials compares all of them.
+    static VALUES: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
+        let length = |number: u32| if number.is_multiple_of(100) { 10_000 } else { 200 };
+        (0..ROWS).map(|number| repeated(&Sha256::digest(number.to_be_bytes()), length(number))).collect()
+    });
+    VALUES[number as usize].clone()
+}
+
+fn repeated(bytes: &[u8], length: usize) -> Vec<u8> {
+    bytes.repeat(length.div_ceil(bytes.len()))[..length].to_vec()
 }
 
 /// Fills a store, and copies its files to `killed` while it is open, as a kill would leave them.
@@ -187,7 +196,7 @@ fn damage_to_redb_is_refused() {
 fn a_redb_too_large_to_check_at_each_open_is_found_damaged_by_its_check() {
     let dir = tempfile::tempdir().unwrap();
     let sound = dir.path().join("sound");
-    let long = |number: u32| value(number).into_iter().cycle().take(20_000).collect::<Vec<u8>>();
+    let long = |number: u32| repeated(&value(number), 20_000);
     let mut store = open(EngineName::Redb, &sound, false).unwrap();
     for from in (0..1_000).step_by(100) {
         let mut batch = Batch::new();
