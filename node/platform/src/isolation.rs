@@ -12,7 +12,7 @@ pub fn is_alone() -> bool {
 
 /// The command that runs this test in a process of its own, on any system.
 pub fn again(test: &str) -> Command {
-    let mut command = crate::process::this_program().unwrap();
+    let mut command = crate::process::this_program().expect("a running test has a program");
     command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
     command
 }
@@ -20,7 +20,9 @@ pub fn again(test: &str) -> Command {
 /// The command that runs the shell `line`, and then this test in a process of its own.
 pub fn alone(line: &str, test: &str) -> Command {
     let mut command = Command::new("sh");
-    command.args(["-c", &format!("{line}; exec \"$0\" \"$@\"")]).arg(std::env::current_exe().unwrap());
+    command
+        .args(["-c", &format!("{line}; exec \"$0\" \"$@\"")])
+        .arg(std::env::current_exe().expect("a running test has a program"));
     command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
     command
 }
