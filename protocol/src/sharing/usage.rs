@@ -137,8 +137,8 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> 
 
 /// Notes that a system keeps this grant's values, until the next report tells the lender.
 ///
-/// The note lies among the counts. A mirror's first fill writes one for every loan, and a database adds neighbouring
-/// rows ten times as fast as it changes rows that lie scattered, as those of grants do.
+/// The note lies among the counts. A mirror's first fill writes one for every loan, and new rows share the database's
+/// pages, while those of grants lie scattered.
 pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     let (key, now) = (Key::uses(grant.relationship, grant.id, 0, KEPT_TAG), tx.wall());
     if !tx.has(&key)? {

@@ -76,8 +76,8 @@ pub(super) const READ: &str = "
             ORDER BY key LIMIT $6) x) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
-/// Up to `$6` rows of each range from `$4` to before `$5`. A value of more than `$7` bytes is left out. It returns no
-/// row to a writer that is fenced, or unless the position is from `$3` to `$8`.
+/// The rows of each range from `$4` to before `$5`, up to its limit in `$6`. A value of more than `$7` bytes is left
+/// out. It returns no row to a writer that is fenced, or unless the position is from `$3` to `$8`.
 pub(super) const READ_RANGES: &str = "
     SELECT r.keys, r.values FROM allod_store.shard, (
         SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
