@@ -55,6 +55,7 @@ mod pairing;
 mod payments;
 mod peers;
 mod reach;
+mod reading;
 mod recipients;
 mod records;
 mod reply;
@@ -77,7 +78,7 @@ pub use self::{
     answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, checks::*, codes::*,
     collect::*, companies::*, corrections::*, customer_list::*, customers::*, devices::*, domain::*, error::*,
     field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*,
-    markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
-    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*, text::*,
-    threads::*, time::*, today::*, url::*, word::*,
+    markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, reading::*,
+    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
+    text::*, threads::*, time::*, today::*, url::*, word::*,
 };

@@ -41,19 +41,32 @@ fn is_unsafe(character: char) -> bool {
 }
 
 /// The registered domain of a host by the Public Suffix List, such as `example.co.uk` for `www.example.co.uk`.
-// The list is 700 KB of inlined code, which would be compiled again for each caller.
-#[inline(never)]
+///
+/// The list has international names in Punycode. A host that writes its domain in Unicode stands for itself, since
+/// two strangers under a suffix such as `公司.cn` would otherwise count as one.
 #[must_use]
 pub fn registered_domain(host: &str) -> Option<&str> {
-    // A phone downloads the list as a table, which is smaller. It has only ASCII hosts, as the phone does.
-    #[cfg(target_arch = "wasm32")]
-    return psl2::lookup(host)?.registrable_domain();
-    #[cfg(not(target_arch = "wasm32"))]
-    psl::domain_str(host)
+    let domain = str::from_utf8(psl2::compat::domain_str(host)?.as_bytes()).ok()?;
+    Some(if domain.is_ascii() { domain } else { host })
 }
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn strangers_under_one_public_suffix_have_different_domains_however_it_is_written() {
+        for (host, domain) in [
+            ("www.example.co.uk", Some("example.co.uk")),
+            ("www.example.org.", Some("example.org")),
+            ("bücher.example.org", Some("example.org")),
+            ("www.shop.xn--55qx5d.cn", Some("shop.xn--55qx5d.cn")),
+            ("shop.公司.cn", Some("shop.公司.cn")),
+            ("co.uk", None),
+            ("", None),
+        ] {
+            assert_eq!(super::registered_domain(host), domain);
+        }
+    }
+
     #[test]
     fn json_that_is_printed_has_no_character_that_a_terminal_obeys_and_reads_the_same() {
         let value = serde_json::json!({ "name": "a\u{9b}31m\u{202e}b\u{e0041}\u{7f}é" });

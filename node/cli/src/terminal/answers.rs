@@ -18,7 +18,7 @@ impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
-    let parse = |answer: &Value| serde_json::from_slice(answer.to_string().as_bytes());
+    let parse = |answer: &Value| allod_api::read_answer(answer.to_string().as_bytes());
     parse(answer).or_else(|_| {
         let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
         fill(&mut answer, &schema, &named);

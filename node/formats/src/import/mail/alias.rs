@@ -56,7 +56,8 @@ fn in_local_part(local: &str) -> Option<String> {
         Some(_) => {
             let labels = Vec::from_iter(behind.split('_'));
             let mut hosts = (2..labels.len()).rev().map(|count| labels[..count].join("."));
-            let is_known = |host: &String| psl::suffix(host.as_bytes()).is_some_and(|suffix| suffix.is_known());
+            let is_known =
+                |host: &String| psl2::compat::suffix(host.as_bytes()).is_some_and(|suffix| suffix.is_known());
             hosts.clone().find(is_known).or_else(|| hosts.next_back())?
         }
         None => behind.to_owned(),
