@@ -35,6 +35,7 @@ mod companies;
 mod corrections;
 mod customer_list;
 mod customers;
+mod described;
 mod devices;
 mod domain;
 mod error;
@@ -76,9 +77,9 @@ mod url;
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
     answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, checks::*, codes::*,
-    collect::*, companies::*, corrections::*, customer_list::*, customers::*, devices::*, domain::*, error::*,
-    field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*,
-    markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, reading::*,
-    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
-    text::*, threads::*, time::*, today::*, url::*, word::*,
+    collect::*, companies::*, corrections::*, customer_list::*, customers::*, described::*, devices::*, domain::*,
+    error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*,
+    log::*, mail::*, markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*,
+    reading::*, recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*,
+    terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
 };

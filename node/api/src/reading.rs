@@ -17,6 +17,8 @@ use serde_json::{Error, Result, de::SliceRead, value::RawValue};
 ///
 /// # Errors
 /// If it is not JSON, lacks a field that is neither optional nor has a default, or has a value of another type.
+// Copies in different crates are merged only if they were not inlined.
+#[inline(never)]
 pub fn read_answer<T: DeserializeOwned>(json: &[u8]) -> Result<T> {
     T::deserialize(Part(serde_json::from_slice(json)?))
 }
@@ -55,6 +57,7 @@ macro_rules! parsed {
 impl<'j> Deserializer<'j> for Part<'j> {
     type Error = Error;
 
+    #[inline(never)]
     fn deserialize_struct<V: Visitor<'j>>(
         self,
         _: &'static str,
@@ -150,6 +153,7 @@ impl<'j> SeqAccess<'j> for Fields<'j> {
     type Error = Error;
 
     /// A member that is absent reads as `null`. If its type refuses that, the struct takes its default or fails.
+    #[inline(never)]
     fn next_element_seed<S: DeserializeSeed<'j>>(&mut self, seed: S) -> Result<Option<S::Value>> {
         let member = self.next_member();
         match seed.deserialize(Part(member.unwrap_or(RawValue::NULL))) {

@@ -20,6 +20,9 @@ use tracing_subscriber::{
 const LEVEL: &str = "ALLOD_LOG";
 /// Lines are let through only from the crates whose names begin with this.
 const OURS: &str = "allod";
+/// The target of the engine's steps, which only `trace` shows. They are logged at the level `debug`, because the level
+/// below it is not compiled: libraries have hundreds of such lines.
+pub const STEPS: &str = "allod_steps";
 
 /// Starts logging, unless it has been started already.
 pub fn start() {
@@ -43,7 +46,8 @@ fn layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry
 where
     W: for<'a> MakeWriter<'a> + Send + Sync + 'static,
 {
-    let ours = Targets::new().with_target(OURS, level);
+    let steps = if level == LevelFilter::TRACE { level } else { LevelFilter::OFF };
+    let ours = Targets::new().with_target(OURS, level).with_target(STEPS, steps);
     fmt::layer().with_writer(writer).with_ansi(colours).with_filter(ours)
 }
 
@@ -83,9 +87,15 @@ mod tests {
         let text = said(LevelFilter::TRACE, || {
             tracing::error!(target: "libp2p_swarm", "dialled /ip4/192.0.2.1/tcp/1");
             tracing::error!(target: "quinn", "an address");
-            tracing::trace!(target: "allod_daemon", "ours");
+            tracing::debug!(target: "allod_daemon", "ours");
         });
         assert_eq!((text.lines().count(), text.contains("ours")), (1, true), "{text}");
+    }
+
+    #[test]
+    fn only_the_level_trace_shows_the_steps_of_the_engine() {
+        let shows = |level| said(level, || tracing::debug!(target: STEPS, "a step")).contains("a step");
+        assert_eq!([LevelFilter::DEBUG, LevelFilter::TRACE].map(shows), [false, true]);
     }
 
     #[test]

@@ -2,13 +2,10 @@
 
 use std::sync::Arc;
 
-use allod_api::{ErrorJson, Operation, Route};
+use allod_api::{Described, ErrorJson, Operation, Route};
 use serde::Serialize;
-use serde_json::{Value, json};
-use utoipa::{
-    ToSchema,
-    openapi::{RefOr, Schema},
-};
+use serde_json::{Map, Value, json};
+use utoipa::ToSchema;
 
 use super::{
     keyword::{Keyword::*, schema_of},
@@ -28,22 +25,21 @@ fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'
 struct Schemas {
     name: String,
     own: Value,
-    named: Vec<(String, RefOr<Schema>)>,
+    named: Map<String, Value>,
     /// A generic type has one name for all its uses, and a type such as JSON's value needs none.
     is_inline: bool,
 }
 
 impl Schemas {
-    fn of<T: ToSchema>() -> Self {
-        let (mut named, path) = (Vec::new(), std::any::type_name::<T>());
-        T::schemas(&mut named);
+    fn of(described: Described) -> Self {
+        let ((own, named), path) = (described.schemas(), described.path);
         let is_inline = path.contains('<') || !path.starts_with("allod");
-        Self { name: T::name().into_owned(), own: json!(T::schema()), named, is_inline }
+        Self { name: described.name(), own, named, is_inline }
     }
 
     /// Adds them to the document's schemas, and returns what stands for the type.
     fn add_to(self, schemas: &mut Value) -> Value {
-        self.named.into_iter().for_each(|(name, schema)| schemas[name] = json!(schema));
+        self.named.into_iter().for_each(|(name, schema)| schemas[name] = schema);
         if self.is_inline {
             return self.own;
         }
@@ -88,19 +84,19 @@ pub struct Entry {
     tag: &'static str,
     handler: &'static str,
     /// Those of the request and of the answer.
-    schemas: [fn() -> Schemas; 2],
+    schemas: [Described; 2],
 }
 
 impl Entry {
     pub(super) fn of<O: Operation>(tag: &'static str, handler: &'static str) -> Self {
         // A phone serves no document, so its download leaves out the schemas of answers.
-        let answer = if cfg!(target_arch = "wasm32") { Schemas::of::<Value> } else { Schemas::of::<O::Answer> };
-        Self::new(O::ROUTE, tag, handler, [Schemas::of::<O>, answer])
+        let answer = if cfg!(target_arch = "wasm32") { Described::of::<Value>() } else { Described::of::<O::Answer>() };
+        Self::new(O::ROUTE, tag, handler, [Described::of::<O>(), answer])
     }
 
-    fn new(route: Route, tag: &'static str, handler: &'static str, schemas: [fn() -> Schemas; 2]) -> Self {
+    fn new(route: Route, tag: &'static str, handler: &'static str, schemas: [Described; 2]) -> Self {
         let mut named = Value::Null;
-        let request = schemas[0]().add_to(&mut named);
+        let request = Schemas::of(schemas[0]).add_to(&mut named);
         let request = resolved(&request, &named);
         let fields = request["properties"].as_object().into_iter().flatten();
         let fields = Vec::from_iter(fields.map(|(name, _)| QueryField::new(name, request, &named)));
@@ -116,7 +112,7 @@ impl Entry {
 
     /// The operation's object in the document. The schemas that it names are added to `schemas`.
     fn described(&self, schemas: &mut Value) -> Value {
-        let ([mut request, answer], route) = (self.schemas.map(|schemas| schemas()), self.route);
+        let ([mut request, answer], route) = (self.schemas.map(Schemas::of), self.route);
         let declared = request.own.clone();
         let mut operation = json!({
             "tags": [self.tag],
@@ -175,7 +171,7 @@ impl Entry {
 /// The document of these operations. `refused` describes the error response that all of them have.
 pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused: &str) -> Value {
     let (mut paths, mut schemas) = (Value::Null, Value::Null);
-    let schema = Schemas::of::<ErrorJson>().add_to(&mut schemas);
+    let schema = Schemas::of(Described::of::<ErrorJson>()).add_to(&mut schemas);
     let error = json!({ "description": refused, "content": { "application/json": { "schema": schema } } });
     for entry in entries {
         let mut operation = entry.described(&mut schemas);

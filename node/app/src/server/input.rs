@@ -62,11 +62,18 @@ impl<S: Sync> FromRequestParts<S> for Whole {
 /// Reads an operation from the URL and the body. An empty body is an empty object.
 pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Result<O, Failure> {
     let (parts, fields) = encoded(request, entry)?;
-    // The reason goes to the caller that sent the request, and nowhere else.
-    let mut operation: O =
-        serde_json::from_slice(fields.as_ref()).map_err(|error| NodeRefusal::BadBody { why: error.to_string() })?;
-    operation.parts_mut().into_iter().zip(parts).for_each(|(field, part)| *field = part);
+    let mut operation: O = serde_json::from_slice(fields.as_ref()).map_err(bad_body)?;
+    put_parts(operation.parts_mut(), parts);
     Ok(operation)
+}
+
+/// The reason goes to the caller that sent the request, and nowhere else.
+fn bad_body(error: serde_json::Error) -> Failure {
+    NodeRefusal::BadBody { why: error.to_string() }.into()
+}
+
+fn put_parts(fields: Vec<&mut String>, parts: Vec<String>) {
+    fields.into_iter().zip(parts).for_each(|(field, part)| *field = part);
 }
 
 /// Reads an operation for a layer in front of its handler.

@@ -3,8 +3,7 @@
 //! After an update, the node that is still running may be older than this command. Keys that it does not send yet read
 //! as empty.
 
-use std::collections::BTreeMap;
-
+use allod_api::{Described, read_answer};
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
@@ -18,12 +17,10 @@ impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
-    let parse = |answer: &Value| allod_api::read_answer(answer.to_string().as_bytes());
-    parse(answer).or_else(|_| {
-        let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
-        fill(&mut answer, &schema, &named);
-        parse(&answer).map_err(CliError::internal)
-    })
+    match read_answer(answer.to_string().as_bytes()) {
+        Ok(read) => Ok(read),
+        Err(_) => read_answer(filled(answer, Described::of::<T>()).as_bytes()).map_err(CliError::internal),
+    }
 }
 
 pub fn to_json(answer: &impl Serialize) -> Done<Value> {
@@ -35,11 +32,11 @@ pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
     page["items"].as_array().into_iter().flatten().map(read).collect()
 }
 
-/// A type's JSON schema, and the schemas that it refers to by name.
-pub fn schema_of<T: ToSchema>() -> (Value, Value) {
-    let mut named = Vec::new();
-    T::schemas(&mut named);
-    (to_json(&T::schema()).unwrap_or_default(), to_json(&BTreeMap::from_iter(named)).unwrap_or_default())
+/// The answer's text, with an empty value for each key that it lacks.
+fn filled(answer: &Value, described: Described) -> String {
+    let (mut answer, (schema, named)) = (answer.clone(), described.schemas());
+    fill(&mut answer, &schema, &named.into());
+    answer.to_string()
 }
 
 fn fill(value: &mut Value, schema: &Value, named: &Value) {

@@ -1,5 +1,6 @@
 //! Notes on a command for its help and errors, such as the JSON that it prints and an example.
 
+use allod_api::Described;
 use itertools::Itertools;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -57,8 +58,8 @@ impl Notes {
 }
 
 fn shape_of<T: ToSchema>() -> String {
-    let (schema, named) = super::answers::schema_of::<T>();
-    shape(&schema, &named)
+    let (schema, named) = Described::of::<T>().schemas();
+    shape(&schema, &named.into())
 }
 
 /// Summarises a JSON schema. A scalar has no shape, unless its description begins with a list of words in backticks.

@@ -1,0 +1,40 @@
+//! The JSON schema of a type, behind a handle that is the same for all types.
+
+use std::borrow::Cow;
+
+use serde_json::{Map, Value, json};
+use utoipa::{
+    ToSchema,
+    openapi::{RefOr, Schema},
+};
+
+/// Makes a type's schema when it is asked to. Code that takes this instead of the type is compiled only once.
+#[derive(Clone, Copy)]
+pub struct Described {
+    /// The type's full name in Rust.
+    pub path: &'static str,
+    name: fn() -> Cow<'static, str>,
+    own: fn() -> RefOr<Schema>,
+    named: fn(&mut Vec<(String, RefOr<Schema>)>),
+}
+
+impl Described {
+    #[must_use]
+    pub fn of<T: ToSchema>() -> Self {
+        Self { path: std::any::type_name::<T>(), name: T::name, own: T::schema, named: T::schemas }
+    }
+
+    /// The type's name in the OpenAPI document.
+    #[must_use]
+    pub fn name(&self) -> String {
+        (self.name)().into_owned()
+    }
+
+    /// The type's schema, and the schemas that it refers to by name.
+    #[must_use]
+    pub fn schemas(&self) -> (Value, Map<String, Value>) {
+        let mut named = Vec::new();
+        (self.named)(&mut named);
+        (json!((self.own)()), named.into_iter().map(|(name, schema)| (name, json!(schema))).collect())
+    }
+}
