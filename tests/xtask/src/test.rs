@@ -7,9 +7,10 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     env,
     fs::{self, File},
+    iter,
     path::{Path, PathBuf},
     process::Stdio,
-    sync::mpsc,
+    sync::{Mutex, mpsc},
     thread,
     time::Instant,
 };
@@ -30,7 +31,8 @@ const BUILDS: [(&str, &str); 5] = [
 ];
 
 /// The suites that mostly wait, each with the number of its tests that run at once for each core.
-const WAITING: [(&str, usize); 2] = [("tests/processes", 2), ("tests/faults", 1)];
+const WAITING: [(&str, usize); 2] = [(LONGEST, 2), ("tests/faults", 1)];
+const LONGEST: &str = "tests/processes";
 
 /// The tests that search the memory of a running node for secrets. What is left there depends on the optimiser.
 const OF_MEMORY: [(&str, &str); 2] =
@@ -62,16 +64,25 @@ pub fn run() -> Done {
     let (began, logs) = (Instant::now(), &logs("test-logs")?);
     let cores = thread::available_parallelism()?.get();
     let (mut builds, mut known) = (Vec::new(), BTreeSet::new());
+    let (queue, queued) = mpsc::channel::<Suite>();
+    let queued = Mutex::new(queued);
+    let next = || queued.lock().expect("waiting for a suite does not panic").recv().ok();
+    let run_queued = || iter::from_fn(next).map(|suite| suite.run(cores + 1, logs));
     let (built, ran) = thread::scope(|scope| {
-        let (queue, queued) = mpsc::channel::<Suite>();
-        let mut lanes =
-            vec![scope.spawn(move || Vec::from_iter(queued.iter().map(|suite| suite.run(cores + 1, logs))))];
+        let mut lanes = vec![scope.spawn(move || Vec::from_iter(run_queued()))];
         let built = BUILDS.into_iter().try_for_each(|(name, line)| -> Done {
             let (suites, times) = build(line, logs)?;
             builds.push((name, times));
             for suite in suites.into_iter().filter(|suite| known.insert(suite.name.clone())) {
                 match WAITING.into_iter().find(|(name, _)| *name == suite.name) {
-                    Some((_, each)) => lanes.push(scope.spawn(move || vec![suite.run(each * cores, logs)])),
+                    Some((name, each)) => lanes.push(scope.spawn(move || {
+                        let mut ran = vec![suite.run(each * cores, logs)];
+                        // With one suite at a time, a core would idle during the last test of each.
+                        if name == LONGEST {
+                            ran.extend(run_queued());
+                        }
+                        ran
+                    })),
                     None => queue.send(suite)?,
                 }
             }
