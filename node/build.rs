@@ -1,6 +1,13 @@
 //! Sets the options with which the program is linked.
 
-use std::env;
+use std::{
+    env, fs,
+    path::PathBuf,
+    process::{Command, Stdio},
+};
+
+/// Makes the linker keep one copy of identical functions and constants. Microsoft's does that by itself.
+const FOLD: &str = "-Wl,--icf=all";
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
@@ -15,4 +22,18 @@ fn main() {
         // it gets a fixed address. The shipped program keeps its random one.
         println!("cargo::rustc-link-arg-bins=-no-pie");
     }
+    if is("PROFILE", "release") && is("CARGO_CFG_TARGET_OS", "linux") && can_fold() == Some(true) {
+        println!("cargo::rustc-link-arg-bins={FOLD}");
+    }
+}
+
+/// Links an empty program, since Rust's own linker knows the option and GNU's does not.
+fn can_fold() -> Option<bool> {
+    let out = PathBuf::from(env::var_os("OUT_DIR")?);
+    fs::write(out.join("empty.rs"), "fn main() {}").ok()?;
+    let mut rustc = Command::new(env::var_os("RUSTC")?);
+    rustc.current_dir(out).args(["empty.rs", "--target", &env::var("TARGET").ok()?, &format!("-Clink-arg={FOLD}")]);
+    rustc.args(env::var("CARGO_ENCODED_RUSTFLAGS").ok()?.split_terminator('\x1f'));
+    rustc.args(env::var("RUSTC_LINKER").map(|linker| format!("-Clinker={linker}")));
+    Some(rustc.stderr(Stdio::null()).status().ok()?.success())
 }
