@@ -29,7 +29,7 @@ pub fn alone(line: &str, test: &str) -> Command {
 
 /// Runs a test in a process of its own, and asserts that it passes.
 pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
-    let child = alone(line, test).output().unwrap();
+    let child = alone(line, test).output().expect("these tests run only where there is a shell");
     let said = String::from_utf8_lossy(&child.stdout);
     assert!(child.status.success() && said.contains("1 passed"), "{said}{}", String::from_utf8_lossy(&child.stderr));
     child
