@@ -194,7 +194,7 @@ impl From<BTreeMap<PathBuf, String>> for Sources {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shell::root;
+    use crate::shell::{files, root};
 
     #[test]
     fn every_planted_bug_fits_the_tree() {
@@ -204,6 +204,25 @@ mod tests {
         assert!(stale.is_empty(), "{}", stale.join("\n\n"));
         println!("{} planted bugs fit", planted.len());
         assert!(planted.len() >= 40, "{}", planted.len());
+    }
+
+    #[test]
+    fn every_planted_bug_names_a_test_of_its_package() {
+        let in_folder = |folder| files(&root().join(folder)).expect("the folder is listed");
+        let files = ["crypto", "protocol", "node", "tests"].map(in_folder).concat();
+        let read = |file: &PathBuf| fs::read_to_string(file).expect("it is text");
+        let has_test = |bug: &Planted| {
+            let words = Vec::from_iter(bug.program.split(' '));
+            let (package, test) = (format!("name = \"{}\"", words[1]), format!("fn {}", bug.test));
+            let manifest = files.iter().find(|file| file.ends_with("Cargo.toml") && read(file).contains(&package));
+            let part = if words[2] == "--lib" { "src" } else { "tests" };
+            let folder = manifest.expect("the package exists").with_file_name(part);
+            let is_source = |file: &&PathBuf| file.starts_with(&folder) && file.extension() == Some("rs".as_ref());
+            files.iter().filter(is_source).any(|file| read(file).contains(&test))
+        };
+        let planted = Planted::all(root()).expect("each is whole");
+        let stale = Vec::from_iter(planted.iter().filter(|bug| !has_test(bug)).map(|bug| &bug.name));
+        assert!(stale.is_empty(), "the tests of these have moved: {stale:?}");
     }
 
     #[test]
