@@ -21,6 +21,17 @@ impl Node {
         }
         hints
     }
+
+    /// Waits for so many hints, however slow the machine is. Returns them in order, with any that follow soon.
+    async fn at_least_hints(&mut self, count: usize) -> Vec<(u8, u16)> {
+        let mut hints = Vec::new();
+        for _ in 0..count {
+            hints.push(self.next_hint().await);
+        }
+        hints.extend(self.all_hints().await);
+        hints.sort_unstable();
+        hints
+    }
 }
 
 /// Publishes until a hint arrives. A subscription takes a moment to spread, and no event reports it.
@@ -78,7 +89,7 @@ async fn a_hint_that_nobody_listens_to_is_no_error_and_one_published_twice_comes
     for _ in 0..3 {
         alice.publish(5, 2).await;
     }
-    assert_eq!(shop.all_hints().await, [(5, 2)]);
+    assert_eq!(shop.at_least_hints(1).await, [(5, 2)]);
 }
 
 #[tokio::test]
@@ -90,8 +101,13 @@ async fn a_topic_that_is_no_longer_wanted_brings_no_more_hints() {
     hint_arrives(&mut alice, &mut shop, 6).await;
     alice.publish(5, 1).await;
     alice.publish(6, 2).await;
-    let hints = shop.all_hints().await;
-    assert!(!hints.contains(&(5, 1)) && hints.last() == Some(&(6, 2)), "{hints:?}");
+    loop {
+        match shop.next_hint().await {
+            (6, 2) => break,
+            hint => assert_ne!(hint, (5, 1)),
+        }
+    }
+    assert_eq!(shop.all_hints().await, []);
 }
 
 #[tokio::test]
@@ -107,8 +123,7 @@ async fn a_burst_of_two_hundred_hints_arrives_whole() {
                 alice.publish(1, mark).await;
             }
         };
-        let (_, mut hints) = tokio::join!(publish, shop.all_hints());
-        hints.sort();
+        let (_, hints) = tokio::join!(publish, shop.at_least_hints(200));
         assert_eq!(hints, (0..200).map(|mark| (1, mark)).collect::<Vec<_>>());
         hint_arrives(&mut alice, &mut shop, 2).await;
     }
@@ -120,8 +135,7 @@ async fn a_carrier_listens_to_all_topics_at_once() {
     for number in 0..limits::MAIL_TOPICS {
         raw.publish(&format!("/allod/mail/{number:02}"), hint(u16::from(number)));
     }
-    let mut hints = node.all_hints().await;
-    hints.sort();
+    let hints = node.at_least_hints(limits::MAIL_TOPICS.into()).await;
     assert_eq!(hints, (0..limits::MAIL_TOPICS).map(|number| (number, u16::from(number))).collect::<Vec<_>>());
 }
 
@@ -165,7 +179,7 @@ async fn a_message_over_the_rpc_cap_harms_nobody_else() {
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed("/allod/mail/01").await;
     other.publish("/allod/mail/01", hint(3));
-    assert_eq!(node.all_hints().await, [(1, 3)]);
+    assert_eq!(node.at_least_hints(1).await, [(1, 3)]);
 }
 
 #[tokio::test]
@@ -183,7 +197,7 @@ async fn hints_over_a_neighbours_rate_are_ignored_and_others_are_heard() {
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed("/allod/mail/02").await;
     other.publish("/allod/mail/02", hint(9));
-    assert!(node.all_hints().await.contains(&(2, 9)));
+    while node.next_hint().await != (2, 9) {}
 }
 
 #[tokio::test]
@@ -288,13 +302,19 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
             node.until("hint", |event| matches!(event, NetworkEvent::Hint { .. }).then_some(())).await;
         }
     }
-    // The next is one too many: the strangers that sent many are muted.
-    heavy.publish("/allod/mail/01", hint(5_000));
-    assert!(node.all_hints().await.is_empty());
-    heavy.publish("/allod/mail/01", hint(5_001));
+    // From here on there are too many. A neighbour's own tokens come back with time, so on a slow machine the stranger
+    // no longer counts as loud. It sends the rest of its burst at once.
+    for mark in many..limits::HINTS_BURST {
+        heavy.publish("/allod/mail/01", hint(mark as u16));
+    }
+    node.all_hints().await;
+    heavy.publish("/allod/mail/02", hint(3));
     few.publish("/allod/mail/02", hint(1));
     proven.publish("/allod/mail/02", hint(2));
-    let mut heard = node.all_hints().await;
+    let mut heard = Vec::new();
+    while heard.len() < 2 {
+        heard.extend(node.at_least_hints(1).await.into_iter().filter(|(topic, _)| *topic == 2));
+    }
     heard.sort_unstable();
     assert_eq!(heard, [(2, 1), (2, 2)]);
 }

@@ -122,7 +122,7 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
         alice.protect(link).await;
         let back = shop.link_up().await;
         shop.protect(back).await;
-        tokio::spawn(async move {
+        let answering = tokio::spawn(async move {
             loop {
                 let (_, exchange, _, bytes) = shop.asked().await;
                 shop.answer(exchange, bytes).await;
@@ -152,6 +152,7 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
             alice.unread.clear();
         }
         flood.abort();
+        answering.abort();
     }
 }
 
