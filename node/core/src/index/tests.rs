@@ -41,6 +41,16 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
 }
 
 #[test]
+fn a_word_is_found_wherever_it_lies_in_its_page_and_similar_bytes_are_not() {
+    for padding in 0..32 {
+        let text = format!("{} MOSKVA Москва \u{11}\u{12}", " ".repeat(padding));
+        let index = index_of(&[("note/1", &[("text", &text)])]);
+        let found = ["moskva", "МОСКВА", "12"].map(|typed| paths(&index, typed).len());
+        assert_eq!(found, [1, 1, 0], "{padding}");
+    }
+}
+
+#[test]
 fn whole_words_come_first_then_short_texts_and_dated_records_newest_first() {
     let index = index_of(&[
         ("note/long", &[("text", "Ask at the desk of Grandval whether the lamp can be returned")]),
