@@ -21,8 +21,9 @@ use std::{
 use allod_tests::process::{Postgres, binary, eventually, has_tool, root};
 use tempfile::TempDir;
 
-/// The time after which a command or a wait counts as hung.
-const PATIENCE_SECONDS: u64 = 60;
+/// The time after which a block of commands or a wait counts as hung. A block can need more than a second of processor
+/// time, and on a busy machine it gets only a few percent of a core.
+const PATIENCE_SECONDS: u64 = 300;
 /// Pages mostly wait for a disk or a timer, so more of them run at once than there are cores.
 const PAGES_AT_ONCE: usize = 8;
 
