@@ -581,6 +581,31 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
     }
 }
 
+/// A connected vendor is listed anew with each entry. A person is not, so the row from before her session must stay.
+#[test]
+fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
+    let mut world = World::seeded(62);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(shop, "contact/me/city", "Paris");
+    world.set(shop, "contact/me/street", "3 rue des Lilas");
+    world.grant(shop, alice, ["contact/me/city", "contact/me/street"]);
+    world.settle();
+    let written = |world: &World| world.side(shop, alice).expect("they are paired").own.1;
+    world.stop(alice);
+    world.run_for(Duration::from_secs(10));
+    world.remove(shop, "contact/me/city");
+    let before = written(&world);
+    world.start(alice);
+    while written(&world) == before {
+        assert!(world.step());
+    }
+    world.crash(shop);
+    assert_eq!((rows(&world, alice, Table::Cells), rows(&world, shop, Table::Waiting)), (2, 1));
+    world.start(shop);
+    world.run_for(Duration::from_secs(20));
+    assert_eq!((rows(&world, alice, Table::Cells), rows(&world, shop, Table::Waiting)), (1, 0));
+}
+
 #[test]
 fn a_purge_is_confirmed_once_all_that_was_taken_back_was_dropped() {
     let mut world = World::seeded(52);
