@@ -52,7 +52,7 @@ impl Clone for RecordPage {
 ///
 /// In the shipped program, which is built for size, `make_ascii_lowercase` goes byte by byte. That took a third of a
 /// search's time.
-fn erase_case(bytes: &mut [u8]) {
+fn set_case_bits(bytes: &mut [u8]) {
     const CASE_BIT: u8 = 0x20;
     const CASE_BITS: u128 = u128::from_ne_bytes([CASE_BIT; 16]);
     let (blocks, rest) = bytes.as_chunks_mut();
@@ -73,14 +73,14 @@ impl Pages {
     /// Visits at least those records whose searched texts contain these folded bytes.
     pub(super) fn scan<'a>(&'a self, folded: &[u8], mut visit: impl FnMut(Record<'a>)) {
         let mut wanted = Zeroizing::new(folded.to_vec());
-        erase_case(&mut wanted);
+        set_case_bits(&mut wanted);
         let finder = Finder::new(wanted.as_slice());
         let longest = self.0.iter().map(|page| page.0.len()).max().unwrap_or_default();
         let mut buffer = Zeroizing::new(vec![0; longest]);
         for page in &self.0 {
             let caseless = &mut buffer[..page.0.len()];
             caseless.copy_from_slice(&page.0);
-            erase_case(caseless);
+            set_case_bits(caseless);
             let (mut records, mut from) = (page.records(), 0);
             while let Some(hit) = finder.find(&caseless[from..]).map(|at| from + at)
                 && let Some((start, record)) = records.find(|(start, record)| hit < start + record.bytes().len())
