@@ -20,6 +20,7 @@ use axum::{
     Router,
     http::{Extensions, Uri},
 };
+use futures::future::BoxFuture;
 use serde_json::Value;
 
 const DESCRIPTION: &str = "\
@@ -64,31 +65,40 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let for_staff = page.clone();
     allod_company::staff::port::keep_open(api.clone(), Box::new(move || for_staff.for_staff()));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
-    tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
-    tokio::spawn(domain::check::keep_checking(api.clone()));
-    tokio::spawn(pairing::retrying::keep_trying(api.clone()));
-    tokio::spawn(allod_app::devices::keep_up(api.clone()));
-    tokio::spawn(allod_app::market_backup::keep_renewing(api.clone()));
-    tokio::spawn(daily_backups::schedule::keep_saving(api.clone()));
-    tokio::spawn(collect::watcher::watch(api.clone()));
-    tokio::spawn(files::keep_tidy(api.clone()));
-    tokio::spawn(mail::polling::keep_reading(api.clone()));
-    tokio::spawn(letters::move_plan::keep_watching(api.clone()));
-    tokio::spawn(books::prepare(api.clone()));
-    tokio::spawn(buying::market_sync::keep_running(api.clone()));
-    tokio::spawn(mirror::start(api.clone()));
-    tokio::spawn(customers::roster::follow(api.clone()));
-    tokio::spawn(selling::background::keep_selling(api.clone()));
-    tokio::spawn(markets::ours::keep_up(api.clone()));
-    tokio::spawn(allod_company::codes::follow_limits(api.clone()));
-    tokio::spawn(allod_daemon::ways::keep_announcing(Arc::clone(api.node())));
-    tokio::spawn(allod_daemon::outside::keep_up(Arc::clone(api.node())));
-    tokio::spawn(assistants::summary::sweep(api.clone()));
+    for task in background_tasks(&api) {
+        tokio::spawn(task);
+    }
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
     let lease = node.lease.clone();
     (allod_daemon::server::lease::around(allod_daemon::server::gate::around(router, node), lease), api)
+}
+
+/// They are boxed, since tokio's scheduler is compiled again for each type of task.
+fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
+    vec![
+        Box::pin(api.company().keep_agreeing(Arc::clone(api.node()))),
+        Box::pin(domain::check::keep_checking(api.clone())),
+        Box::pin(pairing::retrying::keep_trying(api.clone())),
+        Box::pin(allod_app::devices::keep_up(api.clone())),
+        Box::pin(allod_app::market_backup::keep_renewing(api.clone())),
+        Box::pin(daily_backups::schedule::keep_saving(api.clone())),
+        Box::pin(collect::watcher::watch(api.clone())),
+        Box::pin(files::keep_tidy(api.clone())),
+        Box::pin(mail::polling::keep_reading(api.clone())),
+        Box::pin(letters::move_plan::keep_watching(api.clone())),
+        Box::pin(books::prepare(api.clone())),
+        Box::pin(buying::market_sync::keep_running(api.clone())),
+        Box::pin(mirror::start(api.clone())),
+        Box::pin(customers::roster::follow(api.clone())),
+        Box::pin(selling::background::keep_selling(api.clone())),
+        Box::pin(markets::ours::keep_up(api.clone())),
+        Box::pin(allod_company::codes::follow_limits(api.clone())),
+        Box::pin(allod_daemon::ways::keep_announcing(Arc::clone(api.node()))),
+        Box::pin(allod_daemon::outside::keep_up(Arc::clone(api.node()))),
+        Box::pin(assistants::summary::sweep(api.clone())),
+    ]
 }
 
 async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {

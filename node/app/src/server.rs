@@ -105,9 +105,13 @@ impl Api {
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        let command = self.actor.iter().cloned().fold(command.erase(), AnyCommand::by);
-        let command = self.rider.iter().filter_map(Weak::upgrade).fold(command, AnyCommand::riding);
-        typed(self.system().run_erased(command).await?)
+        typed(self.system().run_erased(self.attributed(command.erase())).await?)
+    }
+
+    /// Adds who gives the command, and what its changes also write.
+    fn attributed(&self, command: AnyCommand) -> AnyCommand {
+        let command = self.actor.iter().cloned().fold(command, AnyCommand::by);
+        self.rider.iter().filter_map(Weak::upgrade).fold(command, AnyCommand::riding)
     }
 
     /// The id of the login whose request this is.

@@ -238,7 +238,17 @@ pub fn append_with(
     extras: &Extras,
     payload: Option<&[u8]>,
 ) -> StepResult<u64> {
-    let body = body.into();
+    append_draft(tx, relationship, body.into(), extras, payload)
+}
+
+/// It is not generic, so that it is compiled once for all kinds of bodies.
+fn append_draft(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: Draft,
+    extras: &Extras,
+    payload: Option<&[u8]>,
+) -> StepResult<u64> {
     if !body.is_within_limits || !extras.are_within_limits(body.kind) {
         return Err(Refusal::TooMuchToSay {}.into());
     }

@@ -401,7 +401,10 @@ impl<'a> Tx<'a> {
 
     /// Writes a row.
     pub fn put<T: Coded>(&mut self, key: &Key, row: &T) {
-        let plain = Zeroizing::new(row.encode());
+        self.put_encoded(key, Zeroizing::new(row.encode()));
+    }
+
+    fn put_encoded(&mut self, key: &Key, plain: Zeroizing<Vec<u8>>) {
         self.weigh(plain.len());
         self.seal(key, &plain);
         self.wrote.keep(key, Rc::new(plain));

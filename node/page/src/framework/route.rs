@@ -33,12 +33,15 @@ macro_rules! screen {
             R: Future<Output: IntoResponse> + Send + 'static,
         {
             fn erase(self) -> Erased {
-                Arc::new(move |context, $named, $sent| {
-                    self(context, $($argument),*).map(IntoResponse::into_response).boxed()
-                })
+                Arc::new(move |context, $named, $sent| respond(Box::pin(self(context, $($argument),*))))
             }
         }
     };
+}
+
+/// It takes a boxed future, so that it is compiled for each type of answer and not for each screen.
+fn respond<A: IntoResponse + 'static>(answer: BoxFuture<'static, A>) -> BoxFuture<'static, Response> {
+    answer.map(IntoResponse::into_response).boxed()
 }
 
 screen!(|_, _|);
