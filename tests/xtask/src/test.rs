@@ -21,13 +21,14 @@ use crate::{
 };
 
 /// The builds, in their order. Each selects the whole workspace, since that gives every library the features that it
-/// has in the program. A narrower selection would build them a second time.
+/// has in the program. A narrower selection would build them a second time. The protocol's unit tests are among the
+/// other suites, as `engine`.
 const BUILDS: [(&str, &str); 5] = [
     ("the program", "build"),
     ("processes", "test --no-run --workspace --test processes"),
     ("faults", "test --no-run --workspace --test faults"),
     ("other suites", "test --no-run --workspace --test *"),
-    ("unit tests", "test --no-run --workspace --lib"),
+    ("unit tests", "test --no-run --workspace --exclude allod-protocol --lib"),
 ];
 
 /// The suites that mostly wait, each with the number of its tests that run at once for each core.
