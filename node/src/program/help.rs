@@ -153,11 +153,12 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         let option = arg.get_id().as_str().replace('_', "-");
         let (own, shared) = (format!("help-{id}-{option}"), format!("help-any-{option}"));
         let text = messages.text(if messages.has(&own) { &own } else { &shared });
+        let takes_values = arg.get_action().takes_values();
         arg.help(text)
             .help_heading(heading)
             .display_order(order + place)
-            .hide_possible_values(true)
-            .hide_default_value(true)
+            .hide_possible_values(takes_values)
+            .hide_default_value(takes_values)
     })
 }
 
