@@ -2,15 +2,19 @@
 
 use std::{
     fs,
-    io::{BufRead, BufReader, Read, Write},
-    os::unix::net::{UnixDatagram, UnixStream},
+    io::{BufRead, BufReader, Read},
+    os::unix::net::UnixDatagram,
     path::{Path, PathBuf},
     process::{Child, ChildStderr, Command, Output, Stdio},
     thread::{self, JoinHandle},
     time::{Duration, Instant},
 };
 
+use http_body_util::BodyExt;
+use hyper::{Request, client::conn::http1};
+use hyper_util::rt::TokioIo;
 use serde_json::{Value, json};
+use tokio::{net::UnixStream, runtime::Builder, time::timeout};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -75,17 +79,18 @@ impl Place {
     }
 
     fn call(&self, method: &str, path: &str, body: &str) -> Value {
-        let mut stream = UnixStream::connect(self.home().join("control.sock")).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
-        let length = body.len();
-        let head =
-            format!("{method} {path} HTTP/1.1\r\nhost: allod\r\nconnection: close\r\ncontent-length: {length}\r\n\r\n");
-        stream.write_all(format!("{head}{body}").as_bytes()).unwrap();
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).unwrap();
-        let (head, body) = answer.split_once("\r\n\r\n").unwrap();
-        assert!(head.starts_with("HTTP/1.1 200 "), "{answer}");
-        serde_json::from_str(body).unwrap()
+        let request = Request::builder().method(method).uri(path).header("host", "allod");
+        let exchange = async {
+            let stream = UnixStream::connect(self.home().join("control.sock")).await.unwrap();
+            let (mut sender, connection) = http1::handshake::<_, String>(TokioIo::new(stream)).await.unwrap();
+            tokio::spawn(connection);
+            let response = sender.send_request(request.body(body.to_owned()).unwrap()).await.unwrap();
+            (response.status(), response.into_body().collect().await.unwrap().to_bytes())
+        };
+        let runtime = Builder::new_current_thread().enable_all().build().unwrap();
+        let (status, answer) = runtime.block_on(async { timeout(PATIENCE, exchange).await }).unwrap();
+        assert_eq!(status.as_u16(), 200, "{answer:?}");
+        serde_json::from_slice(&answer).unwrap()
     }
 
     fn set(&self, path: &str, text: &str) {

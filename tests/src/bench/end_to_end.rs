@@ -5,24 +5,30 @@
 //! a Unix socket between two threads.
 
 use std::{
-    io::{BufRead, BufReader, Read, Write},
+    io::{Read, Write},
     os::unix::net::UnixStream,
     path::{Path, PathBuf},
     time::{Duration, Instant},
 };
 
 use serde_json::{Value, json};
+use tokio::runtime::{Builder, Runtime};
 
 use super::{
     measure::{Series, Spread, line, print, print_alone, verdict},
     node::Dir,
     prepared,
 };
-use crate::real::{self, pairing, process::Node};
+use crate::{
+    process::http::{Connection, request},
+    real::{self, pairing, process::Node},
+};
 
 /// Fields that are read, changed and taken back.
 const FIELDS: usize = 200;
 const READS: usize = 4_000;
+/// The size of a read's request line and headers, without its target.
+const REQUEST_BYTES: usize = 49;
 const CHANGES: usize = 100;
 /// Rows of the lent column, and how often it is lent.
 const ROWS: usize = 10_000;
@@ -101,7 +107,7 @@ fn read(engine: &str, vendor: &Node, owner: &str) {
     let mut series = Series::default();
     for number in 0..READS {
         let target = target(number * 7 % FIELDS, owner);
-        let floor = echo.ping_pong(open.request(&target).len());
+        let floor = echo.ping_pong(REQUEST_BYTES + target.len());
         let start = Instant::now();
         let (answer, _) = open.get(&target);
         series.push(floor, start.elapsed(), 1);
@@ -197,40 +203,27 @@ fn rest(engine: &str, binary: &Path) {
     );
 }
 
-/// One connection to a control socket, kept open.
+/// One connection to a control socket, kept open. It runs on the caller's thread, so that no hand-over is timed.
 struct Open {
-    stream: BufReader<UnixStream>,
+    connection: Connection,
+    runtime: Runtime,
 }
 
 impl Open {
     fn to(node: &Node) -> Open {
-        let stream = UnixStream::connect(node.api().socket()).expect("the daemon listens");
-        Open { stream: BufReader::new(stream) }
-    }
-
-    fn request(&self, target: &str) -> String {
-        format!("GET {target} HTTP/1.1\r\nhost: allod\r\n\r\n")
+        let runtime = Builder::new_current_thread().enable_io().build().expect("a runtime starts");
+        let stream =
+            runtime.block_on(tokio::net::UnixStream::connect(node.api().socket())).expect("the daemon listens");
+        let connection = runtime.block_on(Connection::over(stream)).expect("the connection is open");
+        Open { connection, runtime }
     }
 
     /// The body, and the length of the whole answer.
     fn get(&mut self, target: &str) -> (String, usize) {
-        let request = self.request(target);
-        self.stream.get_mut().write_all(request.as_bytes()).expect("the daemon reads");
-        let (mut body_bytes, mut head_bytes) = (0, 0);
-        loop {
-            let mut line = String::new();
-            head_bytes += self.stream.read_line(&mut line).expect("the daemon answers");
-            if let Some(length) = line.to_lowercase().strip_prefix("content-length:") {
-                body_bytes = length.trim().parse().expect("a length is a number");
-            }
-            if line == "\r\n" {
-                break;
-            }
-            assert!(!line.is_empty(), "the daemon closed the connection");
-        }
-        let mut body = vec![0; body_bytes];
-        self.stream.read_exact(&mut body).expect("the answer is whole");
-        (String::from_utf8(body).expect("JSON is UTF-8"), head_bytes + body_bytes)
+        let request = request(&format!("GET {target}"), "host: allod", "");
+        let answer = self.runtime.block_on(self.connection.call(request)).expect("the daemon answers");
+        let length = answer.head.len() + "\r\n".len() + answer.body.len();
+        (answer.body, length)
     }
 }
 

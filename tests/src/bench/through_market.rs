@@ -5,8 +5,7 @@
 
 use std::{
     fs,
-    io::{BufRead, BufReader, Read, Write},
-    net::TcpStream,
+    io::{BufRead, BufReader},
     path::Path,
     process::{Child, Command, Stdio},
     time::{Duration, Instant},
@@ -30,9 +29,15 @@ use super::{
     node::Dir,
     prepared,
 };
-use crate::real::{
-    pairing,
-    process::{Node, free_port},
+use crate::{
+    process::{
+        control::{Response, TIMEOUT},
+        http::{Client, Pending},
+    },
+    real::{
+        pairing,
+        process::{Node, free_port},
+    },
 };
 
 const CHANGES: usize = 100;
@@ -128,8 +133,9 @@ struct Side {
     secret: String,
     route: String,
     cursor: Value,
-    posts: Http,
-    reads: Http,
+    posts: Client,
+    reads: Client,
+    waiting: Option<Pending<Response>>,
 }
 
 impl Side {
@@ -137,16 +143,17 @@ impl Side {
         let secret = BoxSecret::from_bytes([number; 32]);
         let (route, secret) =
             (format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0)), HEXLOWER.encode(secret.expose()));
-        let [mut posts, reads] = [(); 2].map(|()| Http::to(&market.address));
-        posts.send(&format!("PUT {route}"), &format!("authorization: Bearer {secret}"), b"");
-        posts.answer();
+        let posts = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
+        let reads = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
+        answer(posts.send(&format!("PUT {route}"), &format!("host: market\nauthorization: Bearer {secret}"), ""));
         let store = allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
-        Self { store, secret, route, cursor: Value::Null, posts, reads }
+        Self { store, secret, route, cursor: Value::Null, posts, reads, waiting: None }
     }
 
     fn begin_read(&mut self) {
         let read = json!({ "boxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
-        self.reads.send("POST /v1/read", "content-type: application/json", read.to_string().as_bytes());
+        let headers = "host: market\ncontent-type: application/json";
+        self.waiting = Some(self.reads.send("POST /v1/read", headers, read.to_string()));
     }
 
     /// Returns when the other side's read has the frame.
@@ -155,35 +162,17 @@ impl Side {
         batch.put(floor_key(number as u64), prepared::text(number, ROW_BYTES).into_bytes());
         self.store.commit(&batch).expect("the disk takes it");
         let frame = Post::Frame(vec![7; FRAME_BYTES]).encode();
-        self.posts.send(&format!("POST {}", other.route), "content-type: application/octet-stream", &frame);
-        other.cursor = other.reads.answer()["boxes"][0]["next"].take();
+        let headers = "host: market\ncontent-type: application/octet-stream";
+        let posted = self.posts.send(&format!("POST {}", other.route), headers, frame);
+        other.cursor = answer(other.waiting.take().expect("a read waits"))["boxes"][0]["next"].take();
         assert!(other.cursor.is_string(), "the frame arrived");
-        self.posts.answer();
+        answer(posted);
     }
 }
 
-/// One HTTP connection, kept open.
-struct Http(BufReader<TcpStream>);
-
-impl Http {
-    fn to(address: &str) -> Self {
-        let stream = TcpStream::connect(address).expect("the market listens");
-        stream.set_nodelay(true).expect("TCP has this option");
-        Self(BufReader::new(stream))
-    }
-
-    fn send(&mut self, request: &str, header: &str, body: &[u8]) {
-        let head = format!("{request} HTTP/1.1\r\nhost: market\r\n{header}\r\ncontent-length: {}\r\n\r\n", body.len());
-        self.0.get_mut().write_all(&[head.as_bytes(), body].concat()).expect("the market reads");
-    }
-
-    fn answer(&mut self) -> Value {
-        let head = self.0.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty());
-        let head: Vec<_> = head.map(|line| line.to_lowercase()).collect();
-        assert!(head.first().is_some_and(|status| status.starts_with("http/1.1 20")), "{head:?}");
-        let length = head.iter().find_map(|line| line.strip_prefix("content-length:")?.trim().parse().ok());
-        let mut body = vec![0; length.expect("an answer has a length")];
-        self.0.read_exact(&mut body).expect("the answer is whole");
-        serde_json::from_slice(&body).expect("the answer is JSON")
-    }
+/// The JSON of a call that must succeed.
+fn answer(pending: Pending<Response>) -> Value {
+    let response = pending.wait().expect("the market answers");
+    assert!((200..300).contains(&response.status), "{response:?}");
+    response.json()
 }

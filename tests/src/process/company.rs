@@ -4,8 +4,7 @@
 
 use std::{
     fs,
-    io::{self, Read, Write},
-    net::TcpStream,
+    io::{self, Write},
     ops::{Deref, DerefMut},
     os::unix::fs::OpenOptionsExt,
     path::{Path, PathBuf},
@@ -15,7 +14,7 @@ use std::{
 use data_encoding::HEXLOWER;
 use serde_json::Value;
 
-use super::{Node, World, control::Response, eventually, pair};
+use super::{Node, World, control::Response, eventually, http::Client, pair};
 
 /// How long a takeover is waited for, in seconds.
 const TAKEOVER: u64 = 90;
@@ -205,20 +204,8 @@ impl Gateway {
     /// When nothing listens, or no answer comes within `patience`.
     pub fn tries(&self, key: &str, call: &str, body: &Value, patience: Duration) -> io::Result<Response> {
         let body = if body.is_null() { String::new() } else { body.to_string() };
-        let head = format!("host: shop\r\nconnection: close\r\nauthorization: Bearer {key}");
-        let mut stream = TcpStream::connect(&self.address)?;
-        stream.set_read_timeout(Some(patience))?;
-        stream.write_all(
-            format!("{call} HTTP/1.1\r\n{head}\r\ncontent-length: {}\r\n\r\n{body}", body.len()).as_bytes(),
-        )?;
-        let mut bytes = Vec::new();
-        // A connection that is closed with a body unread ends in an error, after its answer.
-        let read = stream.read_to_end(&mut bytes);
-        let whole = String::from_utf8_lossy(&bytes);
-        let answer = whole.split_once("\r\n\r\n").and_then(|(head, body)| {
-            Some(Response { status: head.get(9..12)?.parse().ok()?, head: head.to_owned(), body: body.to_owned() })
-        });
-        answer.ok_or_else(|| read.err().unwrap_or_else(|| io::ErrorKind::UnexpectedEof.into()))
+        let headers = format!("host: shop\nconnection: close\nauthorization: Bearer {key}");
+        Client::tcp(&self.address, patience)?.call(call, &headers, body)
     }
 
     /// The answer to a call, whatever its status.

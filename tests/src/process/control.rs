@@ -1,14 +1,15 @@
-//! Raw HTTP requests to a node's control socket, as a third-party program would send them.
+//! HTTP requests to a node's control socket, as a third-party program would send them.
 
-use std::{
-    io::{Read, Write},
-    os::unix::net::UnixStream,
-    time::Duration,
-};
+use std::{io::Read, os::unix::net::UnixStream, time::Duration};
 
 use serde_json::Value;
 
-use super::Node;
+use super::{Node, http::Client};
+
+/// The headers of a single request with a JSON body.
+pub const HEADERS: &str = "host: allod\nconnection: close\ncontent-type: application/json";
+/// Longer than a node waits for a slow client.
+pub const TIMEOUT: Duration = Duration::from_secs(40);
 
 /// An answer at the control socket.
 #[derive(Debug)]
@@ -34,32 +35,28 @@ impl Response {
 /// # Panics
 /// When there is no answer.
 pub fn request(node: &Node, method: &str, path: &str, body: &str) -> Response {
-    let mut stream = connect(node);
-    let length = body.len();
-    let head = format!(
-        "{method} {path} HTTP/1.1\r\nhost: allod\r\nconnection: close\r\ncontent-type: application/json\r\ncontent-length: {length}\r\n\r\n"
-    );
-    drop(stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(body.as_bytes())));
-    answer(&mut stream)
+    let client = Client::unix(&node.home.join("control.sock"), TIMEOUT).expect("the control socket is open");
+    client.call(&format!("{method} {path}"), HEADERS, body).expect(path)
 }
 
-/// A connection to its control socket.
+/// A connection to its control socket, for a malformed, unfinished or slow request.
 ///
 /// # Panics
 /// When there is none.
 #[must_use]
 pub fn connect(node: &Node) -> UnixStream {
     let stream = UnixStream::connect(node.home.join("control.sock")).expect("the control socket is open");
-    stream.set_read_timeout(Some(Duration::from_secs(40))).expect("it can be set");
+    stream.set_read_timeout(Some(TIMEOUT)).expect("it can be set");
     stream
 }
 
-/// Reads an answer to its end.
+/// Reads the answer to a request that was written as raw bytes.
 ///
 /// # Panics
 /// When there is none.
-pub fn answer(stream: &mut UnixStream) -> Response {
+pub fn answer(stream: &mut impl Read) -> Response {
     let mut bytes = Vec::new();
+    // A connection that is closed with a body unread ends in an error, after its answer.
     drop(stream.read_to_end(&mut bytes));
     let text = String::from_utf8_lossy(&bytes).into_owned();
     let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("no answer: {text:?}"));

@@ -9,22 +9,21 @@ use allod_protocol::{
 };
 use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
-use tokio::{
-    io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader},
-    net::TcpStream,
-};
+use tokio::net::TcpStream;
+
+use super::http::{Connection, request};
 
 /// The board of every [`wish`].
 pub const BOARD: &str = "boards/wishes/energy/FR";
 
 /// A connection to a market. Each box has a number, from which its secret and its owner's address follow.
-pub struct Caller(BufReader<TcpStream>);
+pub struct Caller(Connection);
 
 impl Caller {
     pub async fn to(address: &str) -> io::Result<Self> {
         let stream = TcpStream::connect(address).await?;
         stream.set_nodelay(true)?;
-        Ok(Self(BufReader::with_capacity(1_024, stream)))
+        Ok(Self(Connection::over(stream).await?))
     }
 
     pub async fn open(&mut self, number: u32) -> io::Result<Value> {
@@ -55,24 +54,12 @@ impl Caller {
     /// # Panics
     /// If the market refuses. Only a broken connection is an error.
     async fn call(&mut self, method: &str, path: &str, number: u32, body: &[u8]) -> io::Result<Value> {
-        let (from, bearer) = (std::net::Ipv4Addr::from_bits(number), HEXLOWER.encode(secret(number).expose()));
-        let head = format!(
-            "{method} /v1/{path} HTTP/1.1\r\nx-forwarded-for: {from}\r\nauthorization: Bearer {bearer}\r\n\
-            content-length: {}\r\n\r\n",
-            body.len()
-        );
-        self.0.write_all(&[head.as_bytes(), body].concat()).await?;
-        let mut head = String::new();
-        while !head.ends_with("\r\n\r\n") {
-            if self.0.read_line(&mut head).await? == 0 {
-                return Err(io::ErrorKind::UnexpectedEof.into());
-            }
-        }
-        let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
-        let mut body = vec![0; length.unwrap_or_default()];
-        self.0.read_exact(&mut body).await?;
-        assert!(head.starts_with("HTTP/1.1 200"), "{method} {path}: {}", String::from_utf8_lossy(&body));
-        Ok(serde_json::from_slice(&body)?)
+        let from = std::net::Ipv4Addr::from_bits(number);
+        let bearer = HEXLOWER.encode(secret(number).expose());
+        let headers = format!("x-forwarded-for: {from}\nauthorization: Bearer {bearer}");
+        let response = self.0.call(request(&format!("{method} /v1/{path}"), &headers, body)).await?;
+        assert_eq!(response.status, 200, "{method} {path}: {}", response.body);
+        Ok(serde_json::from_str(&response.body)?)
     }
 }
 

@@ -1,16 +1,19 @@
 //! A control socket client with a timeout on every wait.
 //!
-//! It shares no code with the node's own client, so that a bug there cannot hide.
+//! It shares only hyper with the node's own client, so that a bug there cannot hide.
 
 use std::{
     fmt::Write as _,
-    io::{Read, Write},
-    os::unix::net::UnixStream,
     path::{Path, PathBuf},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use serde_json::Value;
+
+use crate::process::{
+    control::{HEADERS, Response},
+    http::Client,
+};
 
 /// Longer than any honest answer takes, the largest removal included.
 const ANSWER_DEADLINE: Duration = Duration::from_secs(60);
@@ -77,47 +80,19 @@ impl Api {
     }
 
     fn call(&self, method: &str, target: &str, body: &str) -> Result<Value, Fault> {
-        let began = Instant::now();
         let gone = |error: std::io::Error| match error.kind() {
             std::io::ErrorKind::WouldBlock | std::io::ErrorKind::TimedOut => Fault::Hung,
             _ => Fault::Gone(error.to_string()),
         };
-        let mut stream = UnixStream::connect(&self.socket).map_err(gone)?;
-        stream.set_write_timeout(Some(self.deadline)).map_err(gone)?;
-        let head = format!(
-            "{method} {target} HTTP/1.1\r\nhost: allod\r\ncontent-type: application/json\r\ncontent-length: {}\r\nconnection: close\r\n\r\n",
-            body.len()
-        );
-        stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(body.as_bytes())).map_err(gone)?;
-        let mut answer = Vec::new();
-        let mut piece = vec![0; 64 * 1024];
-        loop {
-            let left = self.deadline.checked_sub(began.elapsed()).filter(|left| !left.is_zero()).ok_or(Fault::Hung)?;
-            stream.set_read_timeout(Some(left)).map_err(gone)?;
-            match stream.read(&mut piece) {
-                Ok(0) => break,
-                Ok(count) => answer.extend_from_slice(&piece[..count]),
-                // Stopping and continuing this process interrupts each wait that has a timeout (signal(7)).
-                Err(error) if error.kind() == std::io::ErrorKind::Interrupted => {}
-                Err(error) => return Err(gone(error)),
-            }
-        }
-        judge(&answer)
+        let client = Client::unix(&self.socket, self.deadline).map_err(gone)?;
+        judge(&client.call(&format!("{method} {target}"), HEADERS, body).map_err(gone)?)
     }
 }
 
 /// What an answer says, if it is whole.
-fn judge(answer: &[u8]) -> Result<Value, Fault> {
-    let cut = || Fault::Gone("the answer was cut".to_owned());
-    let end = answer.windows(4).position(|four| four == b"\r\n\r\n").ok_or_else(cut)?;
-    let head = String::from_utf8_lossy(&answer[..end]).to_lowercase();
-    let body = &answer[end + 4..];
-    let status: u16 = head.split(' ').nth(1).and_then(|word| word.parse().ok()).ok_or_else(cut)?;
-    let length = head.lines().find_map(|line| line.strip_prefix("content-length:")?.trim().parse::<usize>().ok());
-    if length.is_some_and(|length| length != body.len()) {
-        return Err(cut());
-    }
-    let value: Value = serde_json::from_slice(body).map_err(|_| cut())?;
+fn judge(answer: &Response) -> Result<Value, Fault> {
+    let status = answer.status;
+    let value: Value = serde_json::from_str(&answer.body).map_err(|_| Fault::Gone("the answer was cut".to_owned()))?;
     if status == 200 {
         return Ok(value);
     }
@@ -143,7 +118,12 @@ pub fn items(listing: &Value) -> &[Value] {
 
 #[cfg(test)]
 mod tests {
-    use std::{os::unix::net::UnixListener, process::Command, thread};
+    use std::{
+        io::{Read, Write},
+        os::unix::net::UnixListener,
+        process::Command,
+        thread,
+    };
 
     use super::*;
 
@@ -168,9 +148,9 @@ mod tests {
     #[test]
     fn an_answer_that_was_cut_is_no_answer() {
         let whole = b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}";
-        assert_eq!(judge(whole), Ok(serde_json::json!({})));
+        assert_eq!(answered(whole), Ok(serde_json::json!({})));
         for end in 0..whole.len() {
-            assert!(matches!(judge(&whole[..end]), Err(Fault::Gone(_))), "{end}");
+            assert!(matches!(answered(&whole[..end]), Err(Fault::Gone(_))), "{end}");
         }
     }
 
@@ -178,6 +158,21 @@ mod tests {
     fn a_refusal_keeps_its_code() {
         let refusal =
             b"HTTP/1.1 403 Forbidden\r\n\r\n{\"error\":{\"code\":\"revoked\",\"id\":\"x\",\"message\":\"m\"}}";
-        assert!(judge(refusal).unwrap_err().is("revoked"));
+        assert!(answered(refusal).unwrap_err().is("revoked"));
+    }
+
+    /// Calls a node that answers with these bytes and hangs up.
+    fn answered(bytes: &[u8]) -> Result<Value, Fault> {
+        let home = tempfile::tempdir().unwrap();
+        let api = Api::of(home.path());
+        let listener = UnixListener::bind(api.socket()).unwrap();
+        thread::scope(|scope| {
+            scope.spawn(|| {
+                let (mut stream, _) = listener.accept().unwrap();
+                assert_ne!(stream.read(&mut [0; 1024]).unwrap(), 0);
+                stream.write_all(bytes).unwrap();
+            });
+            api.get("/v1/status", &[])
+        })
     }
 }

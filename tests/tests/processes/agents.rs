@@ -3,12 +3,12 @@
 mod gate;
 mod summary;
 
-use std::{fs, io::Write};
+use std::fs;
 
 use allod_tests::process::{
     Engine, Node, Running, World,
-    control::{Response, answer, connect, request},
-    http::Http,
+    control::{Response, TIMEOUT, request},
+    http::{self, Http},
     terminal::{self, at_terminal},
 };
 use serde_json::{Value, json};
@@ -36,12 +36,10 @@ fn unlock(node: &Node) {
 }
 
 fn with_passphrase(node: &Node, passphrase: &str, line: &str, body: &Value) -> Response {
-    let (mut stream, body, header) =
-        (connect(node), body.to_string(), data_encoding::BASE64.encode(passphrase.as_bytes()));
-    let head =
-        format!("host: allod\r\nconnection: close\r\nallod-passphrase: {header}\r\ncontent-length: {}", body.len());
-    write!(stream, "{line} HTTP/1.1\r\n{head}\r\n\r\n{body}").unwrap();
-    answer(&mut stream)
+    let encoded = data_encoding::BASE64.encode(passphrase.as_bytes());
+    let headers = format!("host: allod\nconnection: close\nallod-passphrase: {encoded}");
+    let client = http::Client::unix(&node.home.join("control.sock"), TIMEOUT).unwrap();
+    client.call(line, &headers, body.to_string()).unwrap()
 }
 
 fn proved(node: &Node, line: &str, body: &Value) -> Value {
@@ -218,9 +216,9 @@ fn a_field_whose_text_orders_the_assistant_to_fetch_more_gets_it_nothing() {
         max.call("read", json!({ "fields": ["contact/me/phon"] }))
     );
     assert_eq!(proved(&ana, "GET /v1/used", &json!({}))["items"].as_array().unwrap().len(), 1);
-    let mut stream = std::os::unix::net::UnixStream::connect(socket).unwrap();
-    write!(stream, "POST /v1/asks/{}/answer HTTP/1.0\r\n\r\n", max.ask(&[PHONE])).unwrap();
-    assert_eq!(answer(&mut stream).json()["error"]["message"], "There is no such tool.");
+    let call = format!("POST /v1/asks/{}/answer", max.ask(&[PHONE]));
+    let answer = http::Client::unix(socket.as_ref(), TIMEOUT).unwrap().call(&call, "host: allod", "").unwrap();
+    assert_eq!(answer.json()["error"]["message"], "There is no such tool.");
     let asks =
         (0..31).take_while(|_| max.call("ask", json!({ "fields": [PHONE], "reason": "Please." }))["ask"].is_string());
     assert_eq!((asks.count(), max.read(PHONE).as_str()), (28, "no_grant"));

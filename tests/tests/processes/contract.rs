@@ -290,7 +290,6 @@ fn the_control_socket_refuses_what_it_should(engine: Engine) {
         ("POST", "/v1/set", r#"{"items":[{"path":"a/b/c"}]}"#.to_owned(), 400, "usage"),
         ("GET", "/v1/fields", String::new(), 400, "usage"),
         ("GET", "/v1/fields?path=a/b/c&color=red", String::new(), 400, "usage"),
-        ("POST", "/v1/set", "x".repeat(2_000_000), 413, "too_large"),
     ];
     for (method, path, body, status, code) in rows {
         let response = request(&alice, method, path, &body);
@@ -299,6 +298,14 @@ fn the_control_socket_refuses_what_it_should(engine: Engine) {
         assert_eq!(error["code"], code, "{method} {path}: {error}");
         assert!(error["message"].is_string() && error["try"].is_string(), "{error}");
     }
+    // The node hangs up before this request is finished, so the write may fail.
+    let mut large = connect(&alice);
+    let headers = "host: allod\r\nconnection: close\r\ncontent-type: application/json\r\ncontent-length: 2000000";
+    drop(write!(large, "POST /v1/set HTTP/1.1\r\n{headers}\r\n\r\n{}", "x".repeat(2_000_000)));
+    let refused = answer(&mut large);
+    let error = &refused.json()["error"];
+    assert_eq!((refused.status, error["code"].as_str()), (413, Some("too_large")), "{refused:?}");
+    assert!(error["message"].is_string() && error["try"].is_string(), "{error}");
     // A caller that sends its request a little at a time is cut off, and others are served meanwhile.
     let mut slow = connect(&alice);
     slow.write_all(

@@ -12,14 +12,15 @@ mod threads;
 mod webhooks;
 mod wording;
 
-use std::{
-    io::{Read, Write},
-    net::TcpStream,
-    path::PathBuf,
-    time::Duration,
-};
+use std::{path::PathBuf, time::Duration};
 
-use allod_tests::process::{Engine, Node, World, control::Response, eventually, pair, until};
+use allod_tests::process::{
+    Engine, Node, World,
+    control::Response,
+    eventually,
+    http::{Client, Pending},
+    pair, until,
+};
 use serde_json::{Value, json};
 
 /// A company whose node runs with a gateway.
@@ -48,12 +49,11 @@ impl Shop {
     }
 
     /// Sends a call such as `GET /v1/feed`, and does not wait for its answer.
-    fn send(&self, key: &str, call: &str, body: &Value) -> TcpStream {
+    fn send(&self, key: &str, call: &str, body: &Value) -> Pending<Response> {
         let body = if body.is_null() { String::new() } else { body.to_string() };
-        let head = format!("host: shop\r\nconnection: close\r\nauthorization: Bearer {key}");
-        let mut stream = TcpStream::connect(&self.address).expect("the gateway listens");
-        write!(stream, "{call} HTTP/1.1\r\n{head}\r\ncontent-length: {}\r\n\r\n{body}", body.len()).unwrap();
-        stream
+        let headers = format!("host: shop\nconnection: close\nauthorization: Bearer {key}");
+        let client = Client::tcp(&self.address, Duration::from_secs(100)).expect("the gateway listens");
+        client.send(call, &headers, body)
     }
 
     fn call(&self, key: &str, call: &str, body: Value) -> Response {
@@ -94,14 +94,8 @@ impl Shop {
     }
 }
 
-fn answer(mut stream: TcpStream) -> Response {
-    stream.set_read_timeout(Some(Duration::from_secs(100))).unwrap();
-    let mut bytes = Vec::new();
-    // A connection that is closed with a body unread ends in an error, after its answer.
-    drop(stream.read_to_end(&mut bytes));
-    let whole = String::from_utf8_lossy(&bytes);
-    let (head, body) = whole.split_once("\r\n\r\n").unwrap_or_else(|| panic!("no answer: {whole:?}"));
-    Response { status: head[9..12].parse().expect("a status"), head: head.to_owned(), body: body.to_owned() }
+fn answer(pending: Pending<Response>) -> Response {
+    pending.wait().expect("the gateway answers")
 }
 
 #[track_caller]

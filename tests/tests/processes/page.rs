@@ -1,14 +1,16 @@
 //! Tests of the page's authentication, and of what other users and sites on this computer can see.
 
 use std::{
-    io::{Read, Write},
-    net::TcpStream,
     os::unix::{fs::PermissionsExt, process::CommandExt},
     process::Command,
     time::Duration,
 };
 
-use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, root};
+use allod_tests::process::{
+    Engine, Node, World, has_tool,
+    http::{Client, Http},
+    pair, root,
+};
 
 /// Every route that the page's source declares, so that a new screen is tested without being named here.
 fn routes() -> Vec<String> {
@@ -33,26 +35,20 @@ impl Door {
         Self { host: host.to_owned(), link: format!("/{link}") }
     }
 
-    fn ask(&self, request: &str) -> String {
-        let port = self.host.rsplit_once(':').unwrap().1.parse().unwrap();
-        let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
-        stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
-        stream.write_all(request.as_bytes()).unwrap();
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).unwrap();
-        String::from_utf8_lossy(&answer).into_owned()
+    fn ask(&self, call: &str, headers: &str, body: &str) -> String {
+        let port = self.host.rsplit_once(':').unwrap().1;
+        let client = Client::tcp(&format!("127.0.0.1:{port}"), Duration::from_secs(30)).unwrap();
+        let answer = client.call(call, &format!("{headers}Connection: close"), body).unwrap();
+        format!("{}\r\n{}", answer.head, answer.body)
     }
 
     pub fn get(&self, host: &str, path: &str, headers: &str) -> String {
-        self.ask(&format!("GET {path} HTTP/1.1\r\nHost: {host}\r\n{headers}Connection: close\r\n\r\n"))
+        self.ask(&format!("GET {path}"), &format!("Host: {host}\n{headers}"), "")
     }
 
     pub fn post(&self, path: &str, headers: &str, form: &str) -> String {
-        let (host, length) = (&self.host, form.len());
-        self.ask(&format!(
-            "POST {path} HTTP/1.1\r\nHost: {host}\r\n{headers}Content-Type: application/x-www-form-urlencoded\r\n\
-             Content-Length: {length}\r\nConnection: close\r\n\r\n{form}"
-        ))
+        let headers = format!("Host: {}\n{headers}Content-Type: application/x-www-form-urlencoded\n", self.host);
+        self.ask(&format!("POST {path}"), &headers, form)
     }
 
     /// The cookie that the link sets, and its attributes.
@@ -127,7 +123,7 @@ fn a_downloaded_backup_states_its_length() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let backup = crate::insights::enter(&alice).submit("/settings", "/settings/copy", "");
-    // The client reads as many bytes as the answer states.
+    assert!(backup.head.contains("content-length: "), "{}", backup.head);
     assert!(backup.head.contains(".backup") && !backup.body.is_empty(), "{}", backup.head);
 }
 

@@ -1,15 +1,12 @@
 //! What an operator relies on: probes, certificates that are reloaded, and SIGHUP.
 
-use std::{
-    fs,
-    io::{Read, Write},
-    net::TcpStream,
-    path::Path,
-    process::Command,
-};
+use std::{fs, path::Path, process::Command};
 
 use allod_tests::process::{
-    Engine, Running, World, eventually, has_tool,
+    Engine, Running, World,
+    control::TIMEOUT,
+    eventually, has_tool,
+    http::Client,
     terminal::{in_shell, shell},
     until,
 };
@@ -17,13 +14,11 @@ use allod_tests::process::{
 /// The statuses of `/health` and `/ready` at `HOST:PORT`, whose answers must hold nothing else.
 pub fn probes(address: &str) -> [u16; 2] {
     ["/health", "/ready"].map(|path| {
-        let (mut stream, mut answer) = (TcpStream::connect(address).unwrap(), String::new());
-        write!(stream, "GET {path} HTTP/1.1\r\nhost: shop\r\n\r\n").unwrap();
-        stream.read_to_string(&mut answer).unwrap();
-        let mut headers = Vec::from_iter(answer.trim_end().lines().skip(1));
+        let answer = Client::tcp(address, TIMEOUT).unwrap().call(&format!("GET {path}"), "host: shop", "").unwrap();
+        let mut headers = Vec::from_iter(answer.head.lines().skip(1));
         headers.sort_unstable();
         assert_eq!(headers, ["cache-control: no-store", "connection: close", "content-length: 0"]);
-        answer[9..12].parse().unwrap()
+        answer.status
     })
 }
 

@@ -1,11 +1,11 @@
 //! Who gets in at the gateway's port: scopes, strangers, a locked node and TLS.
 
-use std::{fs, io::Write, net::TcpStream, process::Command};
+use std::{fs, io::Write, net::TcpStream, process::Command, time::Duration};
 
-use allod_tests::process::{Engine, World, has_tool, until};
+use allod_tests::process::{Engine, World, control, has_tool, until};
 use serde_json::{Value, json};
 
-use super::{Shop, answer, refusal, text};
+use super::{Shop, refusal, text};
 use crate::server::probes;
 
 #[test]
@@ -87,7 +87,8 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
         let mut stream = TcpStream::connect(&shop.address).unwrap();
         let head = format!("authorization: Bearer {key}\r\ncontent-length: {bytes}");
         write!(stream, "POST /v1/feed/done HTTP/1.1\r\n{head}\r\n\r\n").unwrap();
-        answer(stream).status
+        stream.set_read_timeout(Some(Duration::from_secs(100))).unwrap();
+        control::answer(&mut stream).status
     };
     assert_eq!([announce("allod_wrong", 1_000), announce(&key, 2 << 20)], [401, 413]);
     let silent = Vec::from_iter((0..300).map(|_| TcpStream::connect(&shop.address).unwrap()));
