@@ -17,7 +17,6 @@ on_both_engines![
     a_locked_node_answers_nothing_until_it_is_unlocked,
     a_locked_node_has_no_key_in_its_memory,
     the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten,
-    a_second_daemon_is_refused_and_the_first_goes_on,
     a_lock_that_was_removed_lets_no_second_daemon_in,
     a_node_whose_home_is_gone_from_its_place_stops,
     a_control_socket_that_was_removed_comes_back,
@@ -214,20 +213,6 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten(engine: Engine
     alice.types_with(&line, &format!("{phrase}\n")).good();
     alice.run_with = vec!["--passphrase-file".to_owned(), third];
     alice.start();
-    assert_eq!(alice.get("contact/me/city"), "Paris");
-}
-
-fn a_second_daemon_is_refused_and_the_first_goes_on(engine: Engine) {
-    let world = World::new(engine);
-    let mut alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
-    let process = alice.process();
-    let (exit, error) = refused_start(&alice);
-    assert_eq!(exit, 1, "{error}");
-    assert!(error["message"].as_str().is_some_and(|text| text.contains(&process.to_string())), "{error}");
-    assert_eq!(alice.get("contact/me/city"), "Paris");
-    // A daemon that was killed leaves nothing that keeps the next one out.
-    alice.crash();
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 

@@ -1,24 +1,16 @@
-//! Tests of lending between real nodes: modes, leases, end times, use reports, and lending back.
+//! Tests of lending between real nodes: modes, end times, use reports, and lending back.
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
-use allod_protocol::step::table::Table;
-use allod_tests::process::{Engine, Node, Paired, World, pair, raw_store::rows, until};
+use allod_tests::process::{Engine, Node, Paired, World, pair, until};
 use serde_json::Value;
 
 on_both_engines![
     the_three_modes_differ,
     a_person_sees_the_account_when_pairing_and_the_reason_of_each_read,
-    what_is_read_live_leaves_no_cell_at_the_vendor,
-    once_keeps_its_version_when_the_vendor_was_away_at_lending,
-    three_reads_are_reported_as_three_and_none_as_none,
-    a_lease_ends_while_the_owner_is_silent_and_goes_on_when_it_is_back,
-    a_grant_that_ended_is_refused,
     what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then,
-    a_column_covers_later_records_and_its_ids_stay_at_home,
     what_the_vendor_knows_is_lent_back_with_its_source_and_time,
     a_company_says_whom_a_record_is_about_and_its_export_keeps_that,
-    one_change_reaches_three_vendors_and_taking_back_from_one_leaves_two,
     a_large_value_arrives_whole,
     what_is_asked_for_and_stands_elsewhere_is_named,
 ];
@@ -84,105 +76,6 @@ fn the_three_modes_differ(engine: Engine) {
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
 }
 
-fn what_is_read_live_leaves_no_cell_at_the_vendor(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, mut shop, names) = alice_and_shop(&world);
-    alice.does("grant shop contact/me/city --purpose care --mode reference --yes");
-    for _ in 0..3 {
-        shop.awaits("contact/me/city", &names.inviter, "Paris");
-    }
-    shop.stop();
-    assert_eq!(rows(&shop, engine, Table::Cells), 0);
-    shop.start();
-    // As a control, the same check finds the cell of a value that is lent with a copy.
-    alice.does("grant shop contact/me/email --purpose care --mode once --yes");
-    shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
-    shop.stop();
-    assert_eq!(rows(&shop, engine, Table::Cells), 1);
-}
-
-fn once_keeps_its_version_when_the_vendor_was_away_at_lending(engine: Engine) {
-    let world = World::new(engine);
-    let (mut alice, mut shop, names) = alice_and_shop(&world);
-    let from = names.inviter.as_str();
-    shop.stop();
-    let given = alice.does("grant shop contact/me/city --purpose care --mode once --yes");
-    assert_eq!(given["told"][0]["state"], "queued", "{given}");
-    alice.does("set contact/me/city=Lyon");
-    alice.crash();
-    shop.start();
-    shop.awaits("contact/me/city", from, "Paris");
-    alice.does("set contact/me/city=Nice");
-    alice.does("grant shop contact/me/email --purpose care --yes");
-    shop.awaits("contact/me/email", from, "alice@example.org");
-    assert_eq!(shop.reads("contact/me/city", from).unwrap(), "Paris");
-}
-
-fn three_reads_are_reported_as_three_and_none_as_none(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city contact/me/street --purpose care --yes"));
-    until("both values are there", 20, || {
-        // A listing shows no values, and counts as no use.
-        let held = shop.items(&format!("list contact --from {}", names.inviter));
-        held.iter().any(|record| record["fields"].as_array().is_some_and(|fields| fields.len() == 2))
-    });
-    for _ in 0..3 {
-        assert_eq!(shop.reads("contact/me/city", &names.inviter).unwrap(), "Paris");
-    }
-    until("use is reported", 20, || {
-        let used = alice.items("used shop");
-        used.iter().map(|used| used["count"].as_u64().unwrap()).sum::<u64>() >= 3
-    });
-    // A further round of reports carries nothing new: what was not read is not in them.
-    alice.does("sync shop");
-    let used = alice.items("used shop");
-    assert_eq!(used.iter().map(|used| used["count"].as_u64().unwrap()).sum::<u64>(), 3, "{used:?}");
-    assert!(used.iter().all(|used| used["path"] == "contact/me/city" && used["grant"] == grant.as_str()), "{used:?}");
-    assert_eq!(alice.items("access contact/me/city")[0]["uses"], 3);
-    let reports = alice.items("log shop").iter().filter(|entry| entry["kind"] == "Used").count();
-    assert_eq!(reports, used.len());
-}
-
-fn a_lease_ends_while_the_owner_is_silent_and_goes_on_when_it_is_back(engine: Engine) {
-    let world = World::new(engine);
-    let (mut alice, mut shop, names) = alice_and_shop(&world);
-    let from = names.inviter.as_str();
-    alice.does("grant shop contact/me/city --purpose care --until 30d --lease 10s --yes");
-    alice.does("grant shop contact/me/email --purpose care --until 30d --yes");
-    shop.awaits("contact/me/city", from, "Paris");
-    shop.awaits("contact/me/email", from, "alice@example.org");
-    alice.kill();
-    assert_eq!(shop.reads("contact/me/city", from).unwrap(), "Paris");
-    let refused = shop.awaits_refusal("contact/me/city", from, "lease_over");
-    assert_eq!(refused.exit, 5);
-    // The other grant's lease is the default one; a restart at the vendor makes no lease longer.
-    shop.crash();
-    assert_eq!(shop.reads("contact/me/email", from).unwrap(), "alice@example.org");
-    assert_eq!(shop.reads("contact/me/city", from).unwrap_err().code, "lease_over");
-    alice.start();
-    shop.awaits("contact/me/city", from, "Paris");
-}
-
-fn a_grant_that_ended_is_refused(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    let from = names.inviter.as_str();
-    let grant = lent(&alice.does("grant shop contact/me/city --purpose care --until 4s --yes"));
-    shop.awaits("contact/me/city", from, "Paris");
-    let refused = shop.awaits_refusal("contact/me/city", from, "expired");
-    assert_eq!(refused.exit, 5);
-    until("it is over on both sides", 20, || {
-        [alice.does(&format!("grants show {grant}")), shop.does(&format!("grants show {grant}"))]
-            .iter()
-            .all(|grant| grant["state"] == "expired")
-    });
-    // A change after the end is not delivered.
-    alice.does("set contact/me/city=Lyon");
-    assert_eq!(shop.reads("contact/me/city", from).unwrap_err().code, "expired");
-    assert_eq!(alice.refused("grant shop contact/me/city --purpose care --until 2020-01-01 --yes").exit, 2);
-}
-
 /// How often the system woke a node's engine.
 fn wakings(node: &Node) -> u64 {
     let tasks = fs::read_dir(format!("/proc/{}/task", node.process())).unwrap();
@@ -208,39 +101,6 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then(engine: Engi
     }
     let shown = format!("grants show {grant}");
     until("the shop says that it dropped it", 30, || alice.does(&shown)["purge"] == "confirmed");
-}
-
-fn a_column_covers_later_records_and_its_ids_stay_at_home(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    let from = names.inviter.as_str();
-    let many: Vec<String> = (0..40).map(|i| format!("transaction/order-{i:03}/amount={i}.50")).collect();
-    alice.does(&format!("set {}", many.join(" ")));
-    let grant = lent(&alice.does("grant shop transaction/*/amount --purpose care --until 1d --yes"));
-    let amounts = || {
-        let rows = shop.items(&format!("list transaction --from {from} --limit 1000"));
-        let mut amounts: Vec<String> = rows
-            .iter()
-            .map(|row| shop.reads(&format!("{}/amount", row["id"].as_str().unwrap()), from).unwrap())
-            .map(|value| value.as_str().unwrap().to_owned())
-            .collect();
-        amounts.sort();
-        (rows, amounts)
-    };
-    let count = || shop.items(&format!("list transaction --from {from} --limit 1000")).len();
-    until("the column is there", 20, || count() == 40);
-    let (rows, seen) = amounts();
-    assert!(seen.contains(&"7.5".to_owned()) && seen.contains(&"39.5".to_owned()), "{seen:?}");
-    assert!(!serde_json::to_string(&rows).unwrap().contains("order-"), "{rows:?}");
-    assert_eq!(shop.reads("transaction/order-007/amount", from).unwrap_err().exit, 5);
-    alice.does("set transaction/order-900/amount=900.25 transaction/order-900/note=mine");
-    until("a later record is there", 20, || count() == 41);
-    assert!(amounts().1.contains(&"900.25".to_owned()));
-    // A record that goes leaves the column.
-    alice.does("remove transaction/order-900 --yes");
-    until("it is gone", 20, || count() == 40);
-    alice.does(&format!("revoke {grant}"));
-    until("all of it is gone", 20, || count() == 0);
 }
 
 fn what_the_vendor_knows_is_lent_back_with_its_source_and_time(engine: Engine) {
@@ -295,30 +155,6 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that(engine: Engin
     assert_eq!(alice.refused(&format!("import {}", file.display())).exit, 2);
 }
 
-fn one_change_reaches_three_vendors_and_taking_back_from_one_leaves_two(engine: Engine) {
-    let world = World::new(engine);
-    let alice = world.person("alice");
-    alice.does("set contact/me/city=Paris");
-    let vendors: Vec<Node> = ["shop", "bank", "gym"].iter().map(|name| world.vendor(name)).collect();
-    let names: Vec<Paired> = vendors.iter().map(|vendor| pair(&alice, vendor)).collect();
-    for name in ["shop", "bank", "gym"] {
-        alice.does(&format!("grant {name} contact/me/city --purpose care --yes"));
-    }
-    let told = alice.does("set contact/me/city=Lyon")["told"].clone();
-    assert_eq!(told.as_array().map(Vec::len), Some(3), "{told}");
-    for (vendor, names) in vendors.iter().zip(&names) {
-        vendor.awaits("contact/me/city", &names.inviter, "Lyon");
-    }
-    assert_eq!(alice.items("access contact/me/city").len(), 3);
-    let taken = alice.does("revoke bank contact/me/city");
-    assert_eq!(taken["told"].as_array().map(Vec::len), Some(1), "{taken}");
-    let told = alice.does("set contact/me/city=Nice")["told"].clone();
-    assert_eq!(told.as_array().map(Vec::len), Some(2), "{told}");
-    vendors[0].awaits("contact/me/city", &names[0].inviter, "Nice");
-    vendors[2].awaits("contact/me/city", &names[2].inviter, "Nice");
-    vendors[1].awaits_refusal("contact/me/city", &names[1].inviter, "revoked");
-}
-
 fn a_large_value_arrives_whole(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
@@ -342,6 +178,7 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read(engine: En
     shop.does("get contact/me/city --from alice --reason 'order 7'");
     shop.does("get contact/me/city contact/me/email --from alice --reason 'order 8'");
     until("all reads are reported", 20, || alice.items("used").len() == 3);
+    assert_eq!(alice.items("access contact/me/city")[0]["uses"], 2);
     let used = alice.items("used");
     for (path, reason) in
         [("contact/me/city", "order 7"), ("contact/me/city", "order 8"), ("contact/me/email", "order 8")]

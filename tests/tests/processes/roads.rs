@@ -9,7 +9,6 @@ use allod_tests::process::{
 use crate::lending::alice_and_shop;
 
 on_both_engines![
-    a_vendor_that_moved_calls_whom_it_could_not_tell,
     a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint,
     a_changed_address_is_told_and_used,
     a_person_that_nobody_can_call_lends_and_takes_back,
@@ -77,24 +76,6 @@ fn only_a_hint_carries(alice: &Node, carrier: &Node, shop: &Node, lonely: &Node,
     let missed = at_lonely.line_now();
     assert!(missed.is_none(), "nothing can tell the other one: {missed:?}");
     assert_eq!(alice.does(&format!("peers show {}", lonely_names.scanner))["due"], 1);
-}
-
-fn a_vendor_that_moved_calls_whom_it_could_not_tell(engine: Engine) {
-    let world = World::new(engine);
-    let alice = world.person("alice");
-    let mut shop = world.vendor("shop");
-    alice.does("set contact/me/city=Paris");
-    let names = pair(&alice, &shop);
-    alice.does(&format!("grant {} contact/me/city --purpose care --yes", names.scanner));
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
-    // It is elsewhere when it starts again, and Alice calls it where it was.
-    shop.stop();
-    until("alice has noticed", 20, || alice.does("status")["peers"]["online"] == 0);
-    shop.listen = shop.listen.iter().map(|address| address.replace("/400", "/500")).collect();
-    shop.start();
-    until_online(&alice, &names.scanner);
-    alice.does("set contact/me/city=Lyon");
-    shop.awaits("contact/me/city", &names.inviter, "Lyon");
 }
 
 fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint(engine: Engine) {

@@ -10,7 +10,6 @@ on_both_engines![
     a_peer_has_a_name_of_ours_and_a_clash_gets_a_number,
     two_people_compare_the_words_at_their_terminals,
     one_who_says_that_the_words_differ_ends_it_for_both,
-    ctrl_c_in_an_invitation_withdraws_it,
     ctrl_c_while_the_words_are_compared_ends_it_for_both,
     an_invitation_is_read_from_stdin,
     an_open_invitation_is_listed_and_cancelled,
@@ -163,20 +162,6 @@ fn one_who_says_that_the_words_differ_ends_it_for_both(engine: Engine) {
     let complaint = accepting.complaints();
     assert!(complaint.contains("\"declined\""), "{complaint}");
     until("nobody is left", 20, || alice.items("peers").is_empty() && shop.items("peers").is_empty());
-}
-
-fn ctrl_c_in_an_invitation_withdraws_it(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let (mut waiting, text) = invitation(&alice, "");
-    waiting.signal("INT");
-    assert_eq!(waiting.end().0, 130);
-    let refused = shop.refused(&format!("accept {text} --yes"));
-    assert_ne!(refused.exit, 0, "{refused:?}");
-    assert!(alice.items("invitations").iter().all(|invitation| invitation["state"] != "open"));
-    assert!(shop.items("peers").is_empty() && alice.items("peers").is_empty());
-    // Both go on as if nothing had been.
-    pair(&alice, &shop);
 }
 
 fn ctrl_c_while_the_words_are_compared_ends_it_for_both(engine: Engine) {

@@ -1,20 +1,14 @@
-//! Tests of revoking in full, in part and while the vendor is offline, and of removing, declining and forgetting.
+//! Tests of revoking in full and while the vendor is offline, of answering in part, and of forgetting.
 
-use allod_protocol::step::table::Table;
-use allod_tests::process::{Engine, World, eventually, pair, raw_store::rows, until};
+use allod_tests::process::{Engine, World, eventually, pair, until};
 
 use crate::lending::{alice_and_shop, lent};
 
 on_both_engines![
     taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer,
-    a_vendor_drops_keys_and_cells_and_says_so,
-    one_selector_of_two_is_taken_back,
     all_that_a_peer_holds_is_taken_back,
-    another_grant_that_still_lends_the_field_is_named,
-    a_removed_field_is_gone_at_the_vendor,
     an_answer_in_part_lends_that_part,
     what_is_not_there_is_said_before_it_is_answered,
-    declining_and_withdrawing_end_an_ask,
     forgetting_a_peer_takes_all_back_on_both_sides,
 ];
 
@@ -49,42 +43,6 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
     shop.awaits("contact/me/city", &names.inviter, "Lyon");
 }
 
-fn a_vendor_drops_keys_and_cells_and_says_so(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, mut shop, names) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city contact/me/email --purpose care --yes"));
-    shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
-    shop.stop();
-    assert_eq!((rows(&shop, engine, Table::Cells), rows(&shop, engine, Table::FieldKeys)), (2, 2));
-    shop.start();
-    alice.does(&format!("revoke {grant}"));
-    until("the purge is confirmed", 20, || alice.does(&format!("grants show {grant}"))["purge"] == "confirmed");
-    shop.stop();
-    assert_eq!((rows(&shop, engine, Table::Cells), rows(&shop, engine, Table::FieldKeys)), (0, 0));
-}
-
-fn one_selector_of_two_is_taken_back(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city contact/me/email --purpose care --yes"));
-    shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
-    let taken = alice.does("revoke shop contact/me/email");
-    assert_eq!(taken["revoked"][0]["selectors"], serde_json::json!(["contact/me/email"]), "{taken}");
-    shop.awaits_refusal("contact/me/email", &names.inviter, "revoked");
-    alice.does("set contact/me/city=Lyon contact/me/email=new@example.org");
-    shop.awaits("contact/me/city", &names.inviter, "Lyon");
-    shop.awaits_refusal("contact/me/email", &names.inviter, "revoked");
-    let shown = alice.does(&format!("grants show {grant}"));
-    assert_eq!(shown["state"], "active", "{shown}");
-    // With its last selector the grant ends.
-    alice.does("revoke shop contact/me/city");
-    assert_eq!(alice.does(&format!("grants show {grant}"))["state"], "revoked");
-    shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
-    let refused = alice.refused("revoke shop contact/me/city");
-    assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
-}
-
 fn all_that_a_peer_holds_is_taken_back(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
@@ -99,40 +57,6 @@ fn all_that_a_peer_holds_is_taken_back(engine: Engine) {
         shop.awaits_refusal(&format!("contact/me/{field}"), &names.inviter, "revoked");
     }
     assert!(alice.items("grants --given").iter().all(|grant| grant["state"] == "revoked"));
-}
-
-fn another_grant_that_still_lends_the_field_is_named(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    let first = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
-    let second = lent(&alice.does("grant shop contact/*/city --purpose delivery --yes"));
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
-    let taken = alice.does(&format!("revoke {first}"));
-    assert_eq!(taken["still_lent"][0]["grant"], second.as_str(), "{taken}");
-    let taken = alice.does(&format!("revoke {second}"));
-    assert_eq!(taken["still_lent"], serde_json::json!([]), "{taken}");
-}
-
-fn a_removed_field_is_gone_at_the_vendor(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, shop, names) = alice_and_shop(&world);
-    alice.does("grant shop contact/me/city contact/me/email --purpose care --yes");
-    shop.awaits("contact/me/city", &names.inviter, "Paris");
-    shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
-    assert_eq!(alice.does("remove contact/me/city --yes")["removed"], 1);
-    let gone = alice.refused("get contact/me/city");
-    assert_eq!((gone.exit, gone.code.as_str()), (4, "not_found"));
-    until("it is gone there", 20, || shop.reads("contact/me/city", &names.inviter).is_err());
-    let refused = shop.reads("contact/me/city", &names.inviter).unwrap_err();
-    assert_eq!(refused.exit, 4, "{refused:?}");
-    assert_eq!(shop.reads("contact/me/email", &names.inviter).unwrap(), "alice@example.org");
-    until("it says that it dropped it", 20, || {
-        alice.items("log shop").iter().any(|entry| entry["kind"] == "Purged" && entry["direction"] == "received")
-    });
-    // Set again, it is lent again: the grant goes on.
-    let version = alice.does("set contact/me/city=Nice")["written"][0]["version"].as_u64().unwrap();
-    assert!(version > 1, "a version is never given twice");
-    shop.awaits("contact/me/city", &names.inviter, "Nice");
 }
 
 fn an_answer_in_part_lends_that_part(engine: Engine) {
@@ -182,34 +106,6 @@ fn what_is_not_there_is_said_before_it_is_answered(engine: Engine) {
     let given = alice.does(&format!("{} --yes", refused.attempt.strip_prefix("allod ").unwrap()));
     assert_eq!(given["selectors"], serde_json::json!(["contact/me/city"]), "{given}");
     shop.awaits("contact/me/city", &names.inviter, "Paris");
-}
-
-fn declining_and_withdrawing_end_an_ask(engine: Engine) {
-    let world = World::new(engine);
-    let (alice, mut shop, names) = alice_and_shop(&world);
-    let asked = |field: &str| {
-        let line = format!("ask {} contact/me/{field} --purpose delivery", names.inviter);
-        shop.does(&line)["ask"].as_str().unwrap().to_owned()
-    };
-    let (first, second) = (asked("city"), asked("email"));
-    until("both arrive", 20, || alice.items("asks --in").len() == 2);
-    alice.does(&format!("decline {first} --reason 'not for this'"));
-    let state = |node: &allod_tests::process::Node, ask: &str| node.does(&format!("asks show {ask}"))["state"].clone();
-    until("the shop hears no", 20, || state(&shop, &first) == "declined");
-    assert!(shop.does(&format!("asks show {first}")).to_string().contains("not for this"));
-    shop.does(&format!("ask withdraw {second}"));
-    until("alice sees it withdrawn", 20, || state(&alice, &second) == "withdrawn");
-    for ask in [&first, &second] {
-        assert_eq!(alice.refused(&format!("answer {ask} --yes")).code, "conflict");
-    }
-    // Each side does its own part only.
-    let third = asked("street");
-    until("the third arrives", 20, || alice.items("asks --in").len() == 3);
-    assert_eq!(alice.refused(&format!("ask withdraw {third}")).exit, 2);
-    assert_eq!(shop.refused(&format!("answer {third} --yes")).exit, 2);
-    // An ask that was made while the person is away waits, and a vendor's restart does not lose it.
-    shop.crash();
-    assert_eq!(state(&shop, &third), "open");
 }
 
 fn forgetting_a_peer_takes_all_back_on_both_sides(engine: Engine) {

@@ -119,6 +119,8 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_peer_was_away() {
     world.set(alice, "contact/me/city", "Lyon");
     world.set(alice, "transaction/1/amount", "100");
     world.set(alice, "transaction/3/amount", "3");
+    world.crash(alice);
+    world.start(alice);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
