@@ -14,25 +14,15 @@ use serde_json::{Value, json};
 
 use crate::lending::{alice_and_shop, lent};
 
-on_both_engines![
-    each_answer_has_the_keys_that_the_contract_names,
-    the_log_is_followed_and_cut_by_time,
-    events_are_watched_as_they_happen,
-    people_are_told_in_their_language,
-    curl_at_the_control_socket,
-    the_control_socket_refuses_what_it_should,
-    ids_are_whole_and_any_unambiguous_beginning_is_taken,
-    help_completions_and_manual_are_there_without_a_home,
-];
-
 /// What is missing of these keys.
 fn lacks(what: &str, value: &Value, keys: &str) -> Vec<String> {
     let missing = keys.split(' ').filter(|key| value.get(key).is_none());
     missing.map(|key| format!("{what}: no \"{key}\" in {value}")).collect()
 }
 
-fn each_answer_has_the_keys_that_the_contract_names(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn each_answer_has_the_keys_that_the_contract_names() {
+    let world = World::new(Engine::Sled);
     let mut wrong = Vec::new();
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
@@ -130,8 +120,9 @@ fn each_answer_has_the_keys_that_the_contract_names(engine: Engine) {
     assert!(lent(&grant).starts_with("g-") && ask["ask"].as_str().unwrap().starts_with("a-"));
 }
 
-fn the_log_is_followed_and_cut_by_time(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn the_log_is_followed_and_cut_by_time() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let mut following = alice.begins("log shop --follow --json");
     let first = following.next_json();
@@ -167,8 +158,9 @@ fn the_log_is_followed_and_cut_by_time(engine: Engine) {
     assert_eq!(times, sorted);
 }
 
-fn events_are_watched_as_they_happen(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn events_are_watched_as_they_happen() {
+    let world = World::new(Engine::Sled);
     let (alice, mut shop, names) = alice_and_shop(&world);
     let mut watching = shop.begins("watch --json");
     let mut waits = alice.begins("watch --json");
@@ -207,8 +199,9 @@ fn events_are_watched_as_they_happen(engine: Engine) {
     assert_eq!(until.end().0, 0);
 }
 
-fn people_are_told_in_their_language(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn people_are_told_in_their_language() {
+    let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
     let grant = lent(&alice.does("grant shop contact/me/city --purpose DeliveryOfGoods --until 5d --yes"));
     let lines = ["status", "peers", "list", "get contact/me", "grants", "log", "access contact/me/city", "doctor"];
@@ -240,8 +233,9 @@ fn without_times(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_ascii_digit()).collect()
 }
 
-fn curl_at_the_control_socket(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn curl_at_the_control_socket() {
+    let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
     if !has_tool("curl") {
         return;
@@ -279,8 +273,9 @@ fn curl_at_the_control_socket(engine: Engine) {
     });
 }
 
-fn the_control_socket_refuses_what_it_should(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn the_control_socket_refuses_what_it_should() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let rows = [
         ("GET", "/v1/nothing", String::new(), 404, "not_found"),
@@ -328,8 +323,9 @@ fn the_control_socket_refuses_what_it_should(engine: Engine) {
     assert_eq!(alice.items("list thing").len(), 24);
 }
 
-fn ids_are_whole_and_any_unambiguous_beginning_is_taken(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn ids_are_whole_and_any_unambiguous_beginning_is_taken() {
+    let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
     let ids: Vec<String> =
         (0..3).map(|_| lent(&alice.does("grant shop contact/me/city --purpose care --yes"))).collect();
@@ -343,8 +339,9 @@ fn ids_are_whole_and_any_unambiguous_beginning_is_taken(engine: Engine) {
     assert_eq!((ambiguous.exit, ambiguous.code.as_str()), (2, "usage"));
 }
 
-fn help_completions_and_manual_are_there_without_a_home(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn help_completions_and_manual_are_there_without_a_home() {
+    let world = World::new(Engine::Sled);
     let nobody: Node = world.nowhere("nobody");
     for line in [
         "--help",

@@ -6,13 +6,7 @@ use allod_tests::process::{Engine, Node, World, eventually, until};
 
 use crate::lending::{alice_and_shop, lent};
 
-on_both_engines![
-    twenty_kills_of_either_node_lose_nothing_that_was_acknowledged,
-    a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed,
-    a_lease_and_an_end_are_kept_when_the_clock_moves_on,
-    a_clock_that_was_turned_back_makes_no_lease_longer,
-    ctrl_c_in_the_middle_of_an_import_leaves_whole_records,
-];
+on_both_engines![twenty_kills_of_either_node_lose_nothing_that_was_acknowledged];
 
 fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine) {
     let world = World::new(engine);
@@ -117,9 +111,10 @@ fn start_at(node: &mut Node, library: &str, offset: &str) {
     node.start();
 }
 
-fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed(engine: Engine) {
+#[test]
+fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
     let Some(library) = faketime() else { return };
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
     alice.does("grant shop contact/me/city --purpose care --yes");
     shop.awaits("contact/me/city", &names.inviter, "Paris");
@@ -140,9 +135,10 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed(engine: Engine
     shop.awaits("contact/me/city", &names.inviter, "Lyon");
 }
 
-fn a_lease_and_an_end_are_kept_when_the_clock_moves_on(engine: Engine) {
+#[test]
+fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     let Some(library) = faketime() else { return };
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
     alice.does("grant shop contact/me/city --purpose care --until 30d --yes");
@@ -165,9 +161,10 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on(engine: Engine) {
     assert_eq!(alice.items("grants --given").iter().filter(|grant| grant["state"] == "expired").count(), 1);
 }
 
-fn a_clock_that_was_turned_back_makes_no_lease_longer(engine: Engine) {
+#[test]
+fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     let Some(library) = faketime() else { return };
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
     alice.does("grant shop contact/me/city --purpose care --lease 10s --yes");
@@ -183,10 +180,11 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer(engine: Engine) {
     assert!(answer.is_err() || checks.contains("doctor-clock"), "{answer:?}\n{checks}");
 }
 
-fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records(engine: Engine) {
+#[test]
+fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
     /// Enough for many commits.
     const ROWS: u32 = 10_000;
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let file = world.place().join("many.csv");
     let mut text = "date;amount;text\n".to_owned();

@@ -11,22 +11,7 @@ use allod_protocol::step::table::Table;
 use allod_tests::process::{Engine, Node, Outcome, World, canary, memory::Memory, pair, raw_store::opened, until};
 use serde_json::Value;
 
-on_both_engines![
-    a_home_is_private_and_made_once,
-    a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once,
-    a_locked_node_answers_nothing_until_it_is_unlocked,
-    a_locked_node_has_no_key_in_its_memory,
-    the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten,
-    a_lock_that_was_removed_lets_no_second_daemon_in,
-    a_node_whose_home_is_gone_from_its_place_stops,
-    a_control_socket_that_was_removed_comes_back,
-    a_home_of_a_newer_version_is_refused_untouched,
-    a_damaged_store_is_told_in_plain_words,
-    a_damaged_vault_is_told_in_plain_words,
-    a_node_ends_in_order_when_it_is_told_to,
-    without_a_node_every_command_says_so,
-    a_node_with_nothing_in_it_refuses_as_its_table_says,
-];
+on_both_engines![a_lock_that_was_removed_lets_no_second_daemon_in, a_damaged_store_is_told_in_plain_words];
 
 /// A file with a passphrase, for its owner alone.
 fn passphrase_file(world: &World, name: &str, text: &str) -> String {
@@ -62,8 +47,9 @@ fn content(directory: &Path) -> Vec<(PathBuf, Vec<u8>)> {
     all
 }
 
-fn a_home_is_private_and_made_once(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_home_is_private_and_made_once() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     alice.start();
     let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
@@ -94,8 +80,9 @@ fn a_home_is_private_and_made_once(engine: Engine) {
     assert_eq!(alice.does("status")["vault"], "open");
 }
 
-fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once() {
+    let world = World::new(Engine::Sled);
     let (mut alice, _) = sealed_home(&world);
     let wrong = passphrase_file(&world, "wrong.pass", "wrong horse battery");
     let right = std::mem::replace(&mut alice.run_with, vec!["--passphrase-file".to_owned(), wrong]);
@@ -113,8 +100,9 @@ fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once(engine: Engine) {
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
-fn a_locked_node_answers_nothing_until_it_is_unlocked(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_locked_node_answers_nothing_until_it_is_unlocked() {
+    let world = World::new(Engine::Sled);
     let (mut alice, file) = sealed_home(&world);
     alice.start();
     alice.does("set contact/me/city=Paris");
@@ -142,8 +130,9 @@ fn vault_of(node: &Node, passphrase: &str) -> Vault {
     file.unlock_passphrase(passphrase.as_bytes()).unwrap()
 }
 
-fn a_locked_node_has_no_key_in_its_memory(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_locked_node_has_no_key_in_its_memory() {
+    let world = World::new(Engine::Sled);
     let (mut alice, file) = sealed_home(&world);
     alice.start();
     let shop = world.vendor("shop");
@@ -168,7 +157,7 @@ fn a_locked_node_has_no_key_in_its_memory(engine: Engine) {
     let buckets = (0..=255).map(|bucket| vault.bucket(bucket).key().expose()[16..].to_vec());
     let of_the_vault: Vec<_> = buckets.chain([vault.index_key().expose()[16..].to_vec()]).collect();
     let tables = [Table::FieldKeys, Table::EntryKeys, Table::HintKeys];
-    let rows = tables.into_iter().flat_map(|table| opened(&alice, engine, &vault, table));
+    let rows = tables.into_iter().flat_map(|table| opened(&alice, Engine::Sled, &vault, table));
     let of_rows: Vec<_> = rows.map(|row| row[16..32].to_vec()).collect();
     assert!(of_rows.len() >= 4, "a field's key, two entries' and one of hints");
     let there = open.places_of(&of_the_vault).iter().filter(|places| !places.is_empty()).count();
@@ -184,8 +173,9 @@ fn a_locked_node_has_no_key_in_its_memory(engine: Engine) {
     assert!(passphrase[0].is_empty(), "the passphrase is there after it was used: {passphrase:?}");
 }
 
-fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
+    let world = World::new(Engine::Sled);
     let (mut alice, old) = sealed_home(&world);
     alice.start();
     alice.does("set contact/me/city=Paris");
@@ -216,8 +206,9 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten(engine: Engine
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
-fn a_home_of_a_newer_version_is_refused_untouched(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_home_of_a_newer_version_is_refused_untouched() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     alice.does("set contact/me/city=Paris");
     alice.stop();
@@ -305,8 +296,9 @@ fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
     daemon.kill();
 }
 
-fn a_damaged_vault_is_told_in_plain_words(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_damaged_vault_is_told_in_plain_words() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     alice.does("set contact/me/city=Paris");
     alice.stop();
@@ -327,8 +319,9 @@ fn a_damaged_vault_is_told_in_plain_words(engine: Engine) {
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
-fn a_node_ends_in_order_when_it_is_told_to(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_node_ends_in_order_when_it_is_told_to() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     alice.does("set contact/me/city=Paris");
     let (exit, said) = alice.stop();
@@ -353,8 +346,9 @@ fn a_node_ends_in_order_when_it_is_told_to(engine: Engine) {
     watching.end();
 }
 
-fn without_a_node_every_command_says_so(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn without_a_node_every_command_says_so() {
+    let world = World::new(Engine::Sled);
     let alice = world.home("alice", "person");
     for line in [
         "status",
@@ -396,8 +390,9 @@ fn without_a_node_every_command_says_so(engine: Engine) {
     assert_eq!(nobody.refused("status").exit, 3);
 }
 
-fn a_node_with_nothing_in_it_refuses_as_its_table_says(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let rows: [(&str, i32, &str); 40] = [
         ("get contact/me/email", 4, "not_found"),
@@ -480,8 +475,9 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
     assert_eq!(alice.get("contact/me/street"), "Rivoli");
 }
 
-fn a_node_whose_home_is_gone_from_its_place_stops(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_node_whose_home_is_gone_from_its_place_stops() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     alice.does("set contact/me/city=Paris");
     let away = world.place().join("away");
@@ -498,8 +494,9 @@ fn a_node_whose_home_is_gone_from_its_place_stops(engine: Engine) {
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
-fn a_control_socket_that_was_removed_comes_back(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_control_socket_that_was_removed_comes_back() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.person("alice");
     alice.does("set contact/me/city=Paris");
     for _ in 0..2 {

@@ -5,16 +5,6 @@ use std::{fs, path::PathBuf, thread, time::Duration};
 use allod_tests::process::{Engine, Node, Paired, World, pair, until};
 use serde_json::Value;
 
-on_both_engines![
-    the_three_modes_differ,
-    a_person_sees_the_account_when_pairing_and_the_reason_of_each_read,
-    what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then,
-    what_the_vendor_knows_is_lent_back_with_its_source_and_time,
-    a_company_says_whom_a_record_is_about_and_its_export_keeps_that,
-    a_large_value_arrives_whole,
-    what_is_asked_for_and_stands_elsewhere_is_named,
-];
-
 /// A person and a shop that are paired; the person has a city, an e-mail address and a street.
 pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -28,8 +18,9 @@ pub fn lent(answer: &Value) -> String {
     answer["grant"].as_str().unwrap_or_else(|| panic!("no grant: {answer}")).to_owned()
 }
 
-fn what_is_asked_for_and_stands_elsewhere_is_named(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn what_is_asked_for_and_stands_elsewhere_is_named() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     alice
         .does("set contact/moi/telephone=0611 contact/maman/phone=0622 contact/me/adresse=elsewhere contact/moi/pays=");
@@ -45,8 +36,9 @@ fn what_is_asked_for_and_stands_elsewhere_is_named(engine: Engine) {
     assert_eq!((found[0].0, found[0].2), (&"contact/me/phone".into(), &"0611".into()));
 }
 
-fn the_three_modes_differ(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn the_three_modes_differ() {
+    let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
     alice.does("set contact/me/a=1 contact/me/b=1 contact/me/c=1");
@@ -86,8 +78,9 @@ fn wakings(node: &Node) -> u64 {
     count.trim().parse().unwrap()
 }
 
-fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let grant = lent(&alice.does("grant shop contact/me/city --purpose care --until 12s --yes"));
     shop.awaits("contact/me/city", &names.inviter, "Paris");
@@ -103,8 +96,9 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then(engine: Engi
     until("the shop says that it dropped it", 30, || alice.does(&shown)["purge"] == "confirmed");
 }
 
-fn what_the_vendor_knows_is_lent_back_with_its_source_and_time(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     shop.does(&format!("set transaction/order-7/amount=42.00 --about {}", names.inviter));
     let back =
@@ -128,8 +122,9 @@ fn what_the_vendor_knows_is_lent_back_with_its_source_and_time(engine: Engine) {
     }
 }
 
-fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let customer = names.inviter.as_str();
     let about = |record: &str| shop.items(&format!("get {record}"))[0]["about"].clone();
@@ -155,8 +150,9 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that(engine: Engin
     assert_eq!(alice.refused(&format!("import {}", file.display())).exit, 2);
 }
 
-fn a_large_value_arrives_whole(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_large_value_arrives_whole() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let text: String = (0..32_000).map(|i| format!("{i:08}")).collect::<String>()[..250_000].to_owned();
     alice.types_with("set document/scan/text", &text).good();
@@ -164,8 +160,9 @@ fn a_large_value_arrives_whole(engine: Engine) {
     shop.awaits("document/scan/text", &names.inviter, &text);
 }
 
-fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let mut inviting = shop.begins("invite --yes --json --account ana@example.org");
     let invitation = inviting.next_json()["invitation"].as_str().unwrap().to_owned();

@@ -1,6 +1,8 @@
-//! End-to-end tests with real processes of the real program, on both storage engines.
+//! End-to-end tests with real processes of the real program.
 
 /// Makes a test of each story on each engine.
+///
+/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's files, and backups.
 macro_rules! on_both_engines {
     ($($story:ident),* $(,)?) => {
         mod on_sled {

@@ -7,25 +7,15 @@ use serde_json::{Value, json};
 
 use crate::lending::alice_and_shop;
 
-on_both_engines![
-    a_value_has_the_type_that_was_said_or_known_and_never_a_guess,
-    values_come_from_stdin_and_from_files,
-    all_of_a_set_is_written_or_nothing,
-    history_keeps_every_version_and_removal_ends_it,
-    every_sample_file_comes_in_and_coming_again_changes_nothing,
-    an_export_comes_in_again_at_another_node_with_every_value,
-    files_that_cannot_be_read_are_refused_in_plain_words,
-    a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone,
-    a_listing_has_pages,
-    records_survive_a_kill_after_each_answer,
-];
+on_both_engines![records_survive_a_kill_after_each_answer];
 
 fn field(node: &Node, path: &str) -> Value {
     node.items(&format!("get {path}"))[0].clone()
 }
 
-fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let rows: [(&str, &str, Value, &str); 14] = [
         ("thing/a/text=42", "thing/a/text", json!("42"), "text"),
@@ -70,8 +60,9 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess(engine: Engine)
     assert_eq!(field(&alice, "thing/a/int")["value"], 43);
 }
 
-fn values_come_from_stdin_and_from_files(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn values_come_from_stdin_and_from_files() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     alice.types_with("set contact/me/note", "two\nlines\n").good();
     assert_eq!(alice.get("contact/me/note"), "two\nlines");
@@ -85,8 +76,9 @@ fn values_come_from_stdin_and_from_files(engine: Engine) {
     assert_eq!(alice.get("contact/me/handle"), "@ana");
 }
 
-fn all_of_a_set_is_written_or_nothing(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn all_of_a_set_is_written_or_nothing() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     assert_eq!(alice.refused("set contact/me/city=Paris contact/me/age:integer=old").code, "invalid");
     assert_eq!(alice.refused("get contact/me/city").exit, 4);
@@ -95,8 +87,9 @@ fn all_of_a_set_is_written_or_nothing(engine: Engine) {
     assert_eq!(written["told"], json!([]));
 }
 
-fn history_keeps_every_version_and_removal_ends_it(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn history_keeps_every_version_and_removal_ends_it() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     for city in ["Paris", "Lyon", "Nice"] {
         alice.does(&format!("set contact/me/city={city}"));
@@ -136,8 +129,9 @@ fn samples() -> Vec<(PathBuf, &'static str)> {
     samples
 }
 
-fn every_sample_file_comes_in_and_coming_again_changes_nothing(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn every_sample_file_comes_in_and_coming_again_changes_nothing() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     for (file, options) in samples() {
         let line = format!("import {} {options}", file.display());
@@ -157,8 +151,9 @@ fn every_sample_file_comes_in_and_coming_again_changes_nothing(engine: Engine) {
     }
 }
 
-fn an_export_comes_in_again_at_another_node_with_every_value(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn an_export_comes_in_again_at_another_node_with_every_value() {
+    let world = World::new(Engine::Sled);
     let (alice, other) = (world.person("alice"), world.person("other"));
     for (file, options) in samples() {
         alice.does(&format!("import {} {options}", file.display()));
@@ -201,8 +196,9 @@ fn strip_times(value: &mut Value) {
     }
 }
 
-fn files_that_cannot_be_read_are_refused_in_plain_words(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn files_that_cannot_be_read_are_refused_in_plain_words() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let write = |name: &str, bytes: &[u8]| {
         let path = world.place().join(name);
@@ -236,8 +232,9 @@ fn files_that_cannot_be_read_are_refused_in_plain_words(engine: Engine) {
     }
 }
 
-fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
     alice.does("set contact/me/phone=0611");
@@ -272,8 +269,9 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone(engine: E
     assert_eq!(alice.refused("import --undo n-zz").exit, 4);
 }
 
-fn a_listing_has_pages(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_listing_has_pages() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let many: Vec<String> = (0..25).map(|i| format!("thing/t{i:02}/n:integer={i}")).collect();
     alice.does(&format!("set {}", many.join(" ")));

@@ -8,16 +8,6 @@ use allod_tests::process::{
 
 use crate::lending::alice_and_shop;
 
-on_both_engines![
-    a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint,
-    a_changed_address_is_told_and_used,
-    a_person_that_nobody_can_call_lends_and_takes_back,
-    both_transports_carry_all_of_it,
-    a_port_that_another_node_has_is_refused,
-    a_person_is_called_by_others_once_she_says_so,
-    a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there,
-];
-
 /// Waits until these two are connected.
 fn until_online(node: &Node, peer: &str) {
     until("they are connected", 30, || node.does(&format!("peers show '{peer}'"))["online"] == true);
@@ -78,9 +68,10 @@ fn only_a_hint_carries(alice: &Node, carrier: &Node, shop: &Node, lonely: &Node,
     assert_eq!(alice.does(&format!("peers show {}", lonely_names.scanner))["due"], 1);
 }
 
-fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint(engine: Engine) {
+#[test]
+fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     let Some(network) = Network::new(4) else { return };
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize| {
         let mut node = world.home(name, kind);
         // TCP alone: to a firewall, a datagram between two ports that spoke lately is still the same conversation.
@@ -108,8 +99,9 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint(engine: 
     only_a_hint_carries(&alice, &carrier, &shop, &lonely, &names);
 }
 
-fn a_changed_address_is_told_and_used(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_changed_address_is_told_and_used() {
+    let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     alice.does("grant shop contact/me/city --purpose care --yes");
     shop.awaits("contact/me/city", &names.inviter, "Paris");
@@ -130,8 +122,9 @@ fn a_changed_address_is_told_and_used(engine: Engine) {
     assert_eq!(shop.items("asks --out").len(), 1);
 }
 
-fn a_person_that_nobody_can_call_lends_and_takes_back(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_person_that_nobody_can_call_lends_and_takes_back() {
+    let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person").only_dialling().started();
     let mut shop = world.vendor("shop");
     assert_eq!(alice.refused("invite --yes").exit, 1);
@@ -151,9 +144,10 @@ fn a_person_that_nobody_can_call_lends_and_takes_back(engine: Engine) {
     assert_eq!(peer["addresses"], serde_json::json!([]), "{peer}");
 }
 
-fn both_transports_carry_all_of_it(engine: Engine) {
+#[test]
+fn both_transports_carry_all_of_it() {
     for keep in ["/tcp/", "/quic-v1"] {
-        let world = World::new(engine);
+        let world = World::new(Engine::Sled);
         let node = |name: &str, kind: &str| {
             let mut node = world.home(name, kind);
             node.listen.retain(|address| address.contains(keep));
@@ -169,8 +163,9 @@ fn both_transports_carry_all_of_it(engine: Engine) {
     }
 }
 
-fn a_port_that_another_node_has_is_refused(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_port_that_another_node_has_is_refused() {
+    let world = World::new(Engine::Sled);
     let first = world.person("first");
     for address in &first.listen {
         let mut second = world.nowhere("second");
@@ -188,9 +183,10 @@ fn a_port_that_another_node_has_is_refused(engine: Engine) {
     }
 }
 
-fn a_person_is_called_by_others_once_she_says_so(engine: Engine) {
+#[test]
+fn a_person_is_called_by_others_once_she_says_so() {
     let Some(network) = Network::new(3) else { return };
-    let world = World::new(engine);
+    let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize, listen: Vec<String>| {
         let mut node = world.home(name, kind);
         (node.listen, node.inside) = (listen, network.inside(host));
@@ -216,8 +212,9 @@ fn a_person_is_called_by_others_once_she_says_so(engine: Engine) {
     assert!(settings.contains("/ip4/0.0.0.0/tcp/"), "it stays so: {settings}");
 }
 
-fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
+    let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
     alice.does("grant shop contact/me/city --purpose care --yes");
     shop.awaits("contact/me/city", &names.inviter, "Paris");

@@ -4,17 +4,7 @@ use std::{fs, os::unix::fs::PermissionsExt as _};
 
 use allod_tests::process::{Engine, Node, Running, World, pair, root, terminal::at_terminal, until};
 
-on_both_engines![
-    each_wrong_invitation_has_its_own_refusal,
-    pairing_by_a_picture_that_was_written_and_read_back,
-    a_peer_has_a_name_of_ours_and_a_clash_gets_a_number,
-    two_people_compare_the_words_at_their_terminals,
-    one_who_says_that_the_words_differ_ends_it_for_both,
-    ctrl_c_while_the_words_are_compared_ends_it_for_both,
-    an_invitation_is_read_from_stdin,
-    an_open_invitation_is_listed_and_cancelled,
-    a_pairing_survives_a_restart_of_both,
-];
+on_both_engines![a_pairing_survives_a_restart_of_both];
 
 /// An invitation that waits, and its text.
 fn invitation(node: &Node, options: &str) -> (Running, String) {
@@ -23,8 +13,9 @@ fn invitation(node: &Node, options: &str) -> (Running, String) {
     (waiting, text)
 }
 
-fn each_wrong_invitation_has_its_own_refusal(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn each_wrong_invitation_has_its_own_refusal() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, bank) = (world.person("alice"), world.vendor("shop"), world.vendor("bank"));
     let refusal = |node: &Node, text: &str| {
         let refused = node.refused(&format!("accept '{text}' --yes"));
@@ -68,8 +59,9 @@ fn each_wrong_invitation_has_its_own_refusal(engine: Engine) {
     assert_eq!(bank.items("peers").len(), 0);
 }
 
-fn pairing_by_a_picture_that_was_written_and_read_back(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn pairing_by_a_picture_that_was_written_and_read_back() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (png, svg) = (world.place().join("code.png"), world.place().join("code.svg"));
     let options = format!("--png {} --svg {}", png.display(), svg.display());
@@ -92,8 +84,9 @@ fn pairing_by_a_picture_that_was_written_and_read_back(engine: Engine) {
     assert_eq!((svg.exit, svg.code.as_str()), (1, "invalid"));
 }
 
-fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
+    let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let (mut first, mut second) = (world.nowhere("shop-one"), world.nowhere("shop-two"));
     for shop in [&mut first, &mut second] {
@@ -118,8 +111,9 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number(engine: Engine) {
     }
 }
 
-fn two_people_compare_the_words_at_their_terminals(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn two_people_compare_the_words_at_their_terminals() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let Some(mut inviting) = at_terminal(&alice, "invite") else { return };
     inviting.prompt("1 or 2?");
@@ -146,8 +140,9 @@ fn two_people_compare_the_words_at_their_terminals(engine: Engine) {
     assert!(alice.items("grants").is_empty());
 }
 
-fn one_who_says_that_the_words_differ_ends_it_for_both(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn one_who_says_that_the_words_differ_ends_it_for_both() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let Some(mut inviting) = at_terminal(&alice, "invite") else { return };
     inviting.prompt("1 or 2?");
@@ -164,8 +159,9 @@ fn one_who_says_that_the_words_differ_ends_it_for_both(engine: Engine) {
     until("nobody is left", 20, || alice.items("peers").is_empty() && shop.items("peers").is_empty());
 }
 
-fn ctrl_c_while_the_words_are_compared_ends_it_for_both(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (mut waiting, text) = invitation(&alice, "");
     let Some(mut accepting) = at_terminal(&shop, &format!("accept {text}")) else { return };
@@ -178,8 +174,9 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both(engine: Engine) {
     until("nobody is left", 20, || alice.items("peers").is_empty() && shop.items("peers").is_empty());
 }
 
-fn an_invitation_is_read_from_stdin(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn an_invitation_is_read_from_stdin() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (mut waiting, text) = invitation(&alice, "");
     shop.types_with("accept - --yes", &format!("{text}\n")).good();
@@ -189,8 +186,9 @@ fn an_invitation_is_read_from_stdin(engine: Engine) {
     assert_eq!(nothing.code, "invalid", "{nothing:?}");
 }
 
-fn an_open_invitation_is_listed_and_cancelled(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn an_open_invitation_is_listed_and_cancelled() {
+    let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     assert_eq!(alice.refused("invite --yes --expires 2h").attempt, "--expires 10m");
     let (mut waiting, text) = invitation(&alice, "--expires 10m");

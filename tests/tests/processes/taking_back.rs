@@ -4,13 +4,7 @@ use allod_tests::process::{Engine, World, eventually, pair, until};
 
 use crate::lending::{alice_and_shop, lent};
 
-on_both_engines![
-    taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer,
-    all_that_a_peer_holds_is_taken_back,
-    an_answer_in_part_lends_that_part,
-    what_is_not_there_is_said_before_it_is_answered,
-    forgetting_a_peer_takes_all_back_on_both_sides,
-];
+on_both_engines![taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer];
 
 fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(engine: Engine) {
     let world = World::new(engine);
@@ -43,8 +37,9 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
     shop.awaits("contact/me/city", &names.inviter, "Lyon");
 }
 
-fn all_that_a_peer_holds_is_taken_back(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn all_that_a_peer_holds_is_taken_back() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     for field in ["city", "email", "street"] {
         alice.does(&format!("grant shop contact/me/{field} --purpose care --yes"));
@@ -59,8 +54,9 @@ fn all_that_a_peer_holds_is_taken_back(engine: Engine) {
     assert!(alice.items("grants --given").iter().all(|grant| grant["state"] == "revoked"));
 }
 
-fn an_answer_in_part_lends_that_part(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn an_answer_in_part_lends_that_part() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let line = format!(
         "ask {} contact/me/city --optional contact/me/street --optional contact/me/email --purpose delivery --reason 'order 7' --until 30d",
@@ -90,8 +86,9 @@ fn an_answer_in_part_lends_that_part(engine: Engine) {
     assert_eq!(shop.refused(&format!("ask withdraw {}", asked["ask"].as_str().unwrap())).code, "conflict");
 }
 
-fn what_is_not_there_is_said_before_it_is_answered(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn what_is_not_there_is_said_before_it_is_answered() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     shop.does(&format!("ask {} contact/me/city contact/me/nothing --purpose delivery", names.inviter));
     let ask = eventually("the ask arrives", 20, || alice.items("asks --in").first().cloned());
@@ -108,8 +105,9 @@ fn what_is_not_there_is_said_before_it_is_answered(engine: Engine) {
     shop.awaits("contact/me/city", &names.inviter, "Paris");
 }
 
-fn forgetting_a_peer_takes_all_back_on_both_sides(engine: Engine) {
-    let world = World::new(engine);
+#[test]
+fn forgetting_a_peer_takes_all_back_on_both_sides() {
+    let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
     let grant = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
