@@ -35,7 +35,7 @@ jobs:
           rustup component add clippy rustfmt
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends python3-pip python3-venv npm chromium chromium-driver
-      - run: .ci/run --full
+      - run: .ci/run
 
   # The tests with real processes need Linux. Here run those of the lower crates, and the whole job.
   desktop:
@@ -58,9 +58,21 @@ jobs:
           python-version: "3.11"
       - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
       - run: cargo test --locked -p allod-crypto -p allod-protocol -p allod-platform --lib
-      - run: cargo test --locked -p allod-crypto -p allod-protocol --test vectors -- --skip independent
+      - run: cargo test --locked -p allod-crypto -p allod-protocol --test vectors
       - run: cargo build --locked --release
       - run: python tests/systems/job.py target/release/allod
+
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    container: *debian
+    steps:
+      - uses: actions/checkout@v4
+      - *micromamba
+      - *tools
+      - run: .ci/tools full
+      - run: cargo xtask full
 
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -76,7 +88,5 @@ jobs:
       - uses: actions/checkout@v4
       - *micromamba
       - *tools
-      - run: .ci/run --tools
-      - if: matrix.part == 'phone'
-        run: apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb xauth brotli
+      - run: .ci/tools full
       - run: cargo xtask long ${{ matrix.part }}

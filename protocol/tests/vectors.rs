@@ -25,9 +25,6 @@ mod frames;
 mod heads;
 #[path = "vectors/home.rs"]
 mod home;
-#[cfg(not(target_family = "wasm"))]
-#[path = "vectors/independent.rs"]
-mod independent;
 #[path = "vectors/log.rs"]
 mod log;
 #[path = "vectors/pairing.rs"]

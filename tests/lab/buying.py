@@ -327,8 +327,7 @@ def two_shards(lab, first):
 
 def shards(lab):
     "Two shards post an offer once, tell their followers, list all wishes, and are found again after a move."
-    if "ALLOD_DATABASE" not in os.environ:
-        return print("skipped: ALLOD_DATABASE names no database")
+    assert "ALLOD_DATABASE" in os.environ, "this story needs the URL of a database in ALLOD_DATABASE"
     m, price = lab.market(), lambda once: {"currency": "EUR", "once": once}
     volt = lab.company("volt")
     volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))

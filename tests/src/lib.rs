@@ -1,6 +1,5 @@
-//! Harnesses that test and measure the whole system from outside.
+//! Harnesses that test and measure the whole system from outside. They build on [`allod_harness`].
 //!
-//! - [`process`] runs commands of the real binary, and drives its control socket and a browser.
 //! - [`real`] injects faults into real nodes: kills, power cuts, full disks, damage, wrong clocks and attacks.
 //! - [`stolen_home`] hands a real home to the simulator's attacker.
 //! - [`papers`] makes small bills and hostile PDFs.
@@ -11,6 +10,5 @@
 
 pub mod bench;
 pub mod papers;
-pub mod process;
 pub mod real;
 pub mod stolen_home;

@@ -18,7 +18,7 @@ use std::{
     thread,
 };
 
-use allod_tests::process::{Postgres, binary, eventually, has_tool, root};
+use allod_harness::{Postgres, binary, eventually, require_tools, root};
 use tempfile::TempDir;
 
 /// The time after which a block of commands or a wait counts as hung. A block can need more than a second of processor
@@ -29,9 +29,7 @@ const PAGES_AT_ONCE: usize = 8;
 
 #[test]
 fn each_page_of_the_reference_runs_and_prints_what_it_shows() {
-    if !["bash", "curl", "timeout"].into_iter().all(has_tool) {
-        return;
-    }
+    require_tools(&["bash", "curl", "timeout"]);
     let pages = Vec::from_iter(pages_in("docs/reference").into_iter().map(|page| (steps(&read(&page)), page)));
     let blocks = pages.iter().flat_map(|(steps, _)| steps).filter(|step| matches!(step, Step::Block { .. })).count();
     assert!(blocks >= 50, "only {blocks} blocks of commands were found");
@@ -78,9 +76,7 @@ fn shown_output_may_differ_in_ids_and_times_and_leave_things_out() {
 
 #[test]
 fn a_page_fails_if_a_command_ends_or_prints_otherwise_than_it_says() {
-    if !["bash", "timeout"].into_iter().all(has_tool) {
-        return;
-    }
+    require_tools(&["bash", "timeout"]);
     let passes = |page: &str| std::panic::catch_unwind(|| Reader::new("a made-up page").follow(&steps(page))).is_ok();
     assert!(passes("<!-- exit: 1 -->\n```sh\necho yes; false\n```\n```text\nyes\n```"));
     assert!(!passes("```sh\nfalse\ntrue\n```"));
@@ -115,7 +111,7 @@ fn links(page: &Path) -> Vec<PathBuf> {
 enum Step {
     /// Makes and starts these homes, and connects each person with the shop. The first home is the reader's.
     Homes(Vec<String>),
-    /// Starts a PostgreSQL server. Without one, the rest of the page is skipped.
+    /// Starts a PostgreSQL server.
     Postgres,
     /// Runs hidden commands once.
     Run(String),
@@ -191,7 +187,7 @@ impl Reader {
             match step {
                 Step::Homes(names) => self.make_homes(names),
                 Step::Postgres => {
-                    let Some(database) = Postgres::start() else { return };
+                    let database = Postgres::start();
                     let url = self.database.insert(database).url();
                     self.run(&format!("umask 077; echo {url} > database.url"), 0, "");
                 }

@@ -1,7 +1,7 @@
 //! The short forms of all faults. `cargo xtask long faults` runs the long ones.
 //!
-//! The program `faults` does each to the real program. What needs root, a tracer or a false clock is reported as
-//! skipped where that is missing.
+//! The program `faults` does each to the real program. A test fails if a part had to be left out for lack of root or
+//! of a tool.
 
 use std::{
     path::PathBuf,
@@ -16,8 +16,8 @@ fn faults(family: &str) -> Output {
         .arg("--dir")
         .arg(dir.path())
         .arg("--exe")
-        .arg(allod_tests::process::binary())
-        .arg(family)
+        .arg(allod_harness::binary())
+        .args(["--strict", family])
         .output()
         .expect("the program runs");
     println!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
@@ -31,9 +31,7 @@ fn finds_nothing(family: &str) {
     let output = faults(family);
     assert!(output.status.success(), "{family}: see what was found above");
     let said = String::from_utf8_lossy(&output.stdout);
-    said.lines().filter(|line| line.contains(": left out: ")).for_each(|line| println!("skipped: {line}"));
-    let ran = said.contains(&format!("{family}: 0 findings"));
-    assert!(ran || said.contains(&format!("{family}: left out: ")), "{family} was not run, and nothing is said of it");
+    assert!(said.contains(&format!("{family}: 0 findings")), "{family} was not run");
 }
 
 #[test]

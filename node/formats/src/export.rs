@@ -241,11 +241,18 @@ mod tests {
 
     #[test]
     fn real_contacts_and_events_come_back_with_every_field_of_their_schema() {
-        let own = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/samples")).unwrap();
-        let public = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/samples"));
-        let public =
-            public.inspect_err(|_| println!("skipped: the files of other programs, as ../shared/samples is absent"));
-        let samples = own.chain(public.into_iter().flatten());
+        assert_round_trips("tests/samples");
+    }
+
+    #[test]
+    #[ignore = "it needs ../shared: cargo xtask full samples"]
+    fn shared_samples_come_back_with_every_field_of_their_schema() {
+        assert_round_trips("../shared/samples");
+    }
+
+    /// Exports and imports each contact and event below a folder, which is given from the project's root.
+    fn assert_round_trips(folder: &str) {
+        let samples = std::fs::read_dir(format!("{}/../../{folder}", env!("CARGO_MANIFEST_DIR"))).expect(folder);
         let files = samples.flat_map(|folder| std::fs::read_dir(folder.unwrap().path())).flatten();
         let files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         let known = |(record, fields): &(RecordPath, Vec<(FieldName, Value)>)| {

@@ -201,7 +201,7 @@ pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
 
 #[cfg(test)]
 mod tests {
-    use std::{os::unix::fs::PermissionsExt, process::Command};
+    use std::os::unix::fs::PermissionsExt;
 
     use allod_core::limits::PASSPHRASE_MAX_BYTES;
     use allod_platform::isolation::{is_alone, passes_alone};
@@ -299,10 +299,7 @@ mod tests {
         if is_alone() {
             return init(options(Path::new("home"), None), |_| Ok::<(), Failure>(())).unwrap();
         }
-        let tried = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
-        if !tried.is_ok_and(|tried| tried.status.success()) {
-            return println!("skipped: no strace here");
-        }
+        allod_platform::isolation::require_strace();
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().canonicalize().unwrap();
         let strace = "strace -f -y -qq -e signal=none -e 'trace=/^unlink,fsync,fdatasync' -o trace";
@@ -401,10 +398,7 @@ mod tests {
         let dir = outside.path().join("allod");
         fs::create_dir(&dir).unwrap();
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o755)).unwrap();
-        if std::os::unix::fs::chown(&dir, Some(54_321), None).is_err() {
-            println!("skipped: only root can give a directory away");
-            return;
-        }
+        std::os::unix::fs::chown(&dir, Some(54_321), None).expect("only root can give a directory away");
         assert_eq!(init_now(|| options(&dir, None)).err().unwrap().id, "node-home-of-another");
         assert_eq!(mode(&dir), 0o755);
     }

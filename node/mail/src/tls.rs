@@ -113,18 +113,22 @@ mod tests {
     use super::*;
 
     /// A key and a certificate that signs itself and is marked as an authority, as Proton Bridge makes them.
-    fn bridge() -> Option<(String, String)> {
+    fn bridge() -> (String, String) {
         let words = "req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 \
             -keyout - -addext basicConstraints=critical,CA:TRUE -addext subjectAltName=IP:127.0.0.1";
-        let made = std::process::Command::new("openssl").args(words.split_whitespace()).output().ok()?;
-        let mut key = String::from_utf8(made.stdout).ok()?;
-        let certificate = key.split_off(key.find("-----BEGIN CERTIFICATE")?);
-        Some((key, certificate))
+        let made = std::process::Command::new("openssl")
+            .args(words.split_whitespace())
+            .output()
+            .expect("this test needs openssl");
+        let mut key = String::from_utf8(made.stdout).unwrap();
+        let certificate = key.split_off(key.find("-----BEGIN CERTIFICATE").unwrap());
+        (key, certificate)
     }
 
     #[tokio::test]
     async fn a_server_may_present_the_very_certificate_that_was_named_and_no_other() {
-        let Some(((key, own), (_, other))) = bridge().zip(bridge()) else { return eprintln!("skipped: no openssl") };
+        let (key, own) = bridge();
+        let (_, other) = bridge();
         let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
         let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
         let chain = vec![CertificateDer::from_pem_slice(own.as_bytes()).unwrap()];

@@ -165,9 +165,11 @@ mod tests {
         assert_eq!(missing(&backwards), "\u{5d0}\u{628}");
         let mut file = tempfile::NamedTempFile::new().unwrap();
         file.write_all(&super::file(&letter, "pdf", &[])).unwrap();
-        let Ok(read) = std::process::Command::new("pdftotext").arg(file.path()).arg("-").output() else {
-            return eprintln!("skipped: pdftotext is not installed");
-        };
+        let read = std::process::Command::new("pdftotext")
+            .arg(file.path())
+            .arg("-")
+            .output()
+            .expect("this test needs pdftotext");
         let text = String::from_utf8(read.stdout).unwrap();
         assert_eq!(String::from_utf8_lossy(&read.stderr), "");
         assert!(text.contains(names) && text.contains("Zoë [U+4E2D]"), "{text}");

@@ -34,3 +34,9 @@ pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
     assert!(child.status.success() && said.contains("1 passed"), "{said}{}", String::from_utf8_lossy(&child.stderr));
     child
 }
+
+/// Asserts that strace is installed, and may trace a child.
+pub fn require_strace() {
+    let tried = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
+    assert!(tried.as_ref().is_ok_and(|output| output.status.success()), "this test needs strace: {tried:?}");
+}

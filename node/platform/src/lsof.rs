@@ -48,9 +48,7 @@ mod tests {
 
     #[test]
     fn a_programs_connection_and_the_file_that_it_writes_are_found_and_nothing_else() {
-        if !std::path::Path::new(PROGRAM).exists() {
-            return println!("skipped: lsof is not installed");
-        }
+        assert!(std::path::Path::new(PROGRAM).exists(), "this test needs lsof");
         let (listener, written) = (TcpListener::bind("127.0.0.1:0").unwrap(), tempfile::tempfile().unwrap());
         let (call, read) = (TcpStream::connect(listener.local_addr().unwrap()).unwrap(), File::open(PROGRAM).unwrap());
         let (from, to) = (call.local_addr().unwrap(), call.peer_addr().unwrap());

@@ -46,11 +46,11 @@ impl Subject {
         Self { engine, dir, database: None, store: Some(store) }
     }
 
-    fn on_postgres(cache_bytes: usize) -> Option<Self> {
-        let database = Some((postgres::Site::new()?, cache_bytes));
+    fn on_postgres(cache_bytes: usize) -> Self {
+        let database = Some((postgres::Site::new(), cache_bytes));
         let mut subject = Self { engine: None, dir: tempfile::tempdir().unwrap(), database, store: None };
         subject.reopen();
-        Some(subject)
+        subject
     }
 
     fn store(&mut self) -> &mut dyn Store {
@@ -86,9 +86,13 @@ fn each_engine(test: impl Fn(&mut Subject)) {
         println!("{engine:?}");
         test(&mut Subject::new(engine));
     }
+    // A shell script starts the server.
+    if cfg!(windows) {
+        return;
+    }
     for cache_bytes in [64 << 20, 4 << 10] {
         println!("PostgreSQL with a cache of {cache_bytes} bytes");
-        Subject::on_postgres(cache_bytes).iter_mut().for_each(&test);
+        test(&mut Subject::on_postgres(cache_bytes));
     }
 }
 
@@ -139,16 +143,6 @@ fn finish(command: &mut Command) -> Output {
     match receive.recv_timeout(CHILD_TIME) {
         Ok(output) => output.unwrap(),
         Err(_) => panic!("process {id} hangs"),
-    }
-}
-
-/// Checks that system calls can be traced here, or returns the reason why not.
-fn tracing_is_possible() -> Result<(), String> {
-    let output = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
-    match output {
-        Ok(output) if output.status.success() => Ok(()),
-        Ok(output) => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
-        Err(error) => Err(error.to_string()),
     }
 }
 

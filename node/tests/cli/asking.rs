@@ -1,18 +1,18 @@
 //! Tests of the confirmations before anything is lent, ended or removed, where Enter alone agrees to nothing.
 //!
-//! They run at a pseudo-terminal from util-linux's `script`.
+//! They run at a pseudo-terminal.
 
 use std::{
     fs,
     io::{Read, Write},
     os::unix::fs::PermissionsExt,
-    process::{Command, Stdio},
-    sync::mpsc,
+    sync::{Arc, mpsc},
     thread,
     time::Duration,
 };
 
 use allod_crypto::pairing::Invitation;
+use pty_process::{Size, blocking::Command};
 
 use super::fake::{Answer, Fake, Request, meaning, words};
 
@@ -33,15 +33,6 @@ impl Talk {
         let found = self.requests.iter().find(|request| (request.method.as_str(), request.address.as_str()) == order);
         found.map(|request| request.body.as_str())
     }
-}
-
-fn has_script() -> bool {
-    let found = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default())
-        .any(|directory| directory.join("script").is_file());
-    if !found {
-        println!("skipped: script is not installed");
-    }
-    found
 }
 
 fn answer((method, address): (&str, &str), body: &str) -> Answer {
@@ -66,17 +57,18 @@ struct Case<'a> {
 fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
     let fake = Fake::answering(answers.iter().cloned());
     let plain = fake.command(&words(line), "C.UTF-8");
-    let quoted = |word: &std::ffi::OsStr| format!("'{}'", word.to_string_lossy().replace('\'', r"'\''"));
-    let all: Vec<String> = std::iter::once(plain.get_program()).chain(plain.get_args()).map(quoted).collect();
-    let mut command = Command::new("script");
-    command.envs(plain.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    command.env("TERM", "xterm").args(["-qefc", &format!("stty cols 100; exec {}", all.join(" ")), "/dev/null"]);
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-    let (mut keyboard, mut screen) = (child.stdin.take().unwrap(), child.stdout.take().unwrap());
+    let (terminal, child_end) = pty_process::blocking::open().unwrap();
+    terminal.resize(Size::new(60, 100)).unwrap();
+    let variables = plain.get_envs().filter_map(|(name, value)| Some((name, value?)));
+    let command = Command::new(plain.get_program()).args(plain.get_args()).env_clear().envs(variables);
+    let mut child = command.env("TERM", "xterm").spawn(child_end).unwrap();
+
+    let keyboard = Arc::new(terminal);
+    let screen = Arc::clone(&keyboard);
     let (shown_in, shown) = mpsc::channel();
     thread::spawn(move || {
         let mut piece = [0; 4_096];
-        while let Ok(count @ 1..) = screen.read(&mut piece) {
+        while let Ok(count @ 1..) = screen.as_ref().read(&mut piece) {
             let _ = shown_in.send(piece[..count].to_vec());
         }
     });
@@ -88,7 +80,7 @@ fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
             && let Some(at) = text[seen..].find(question)
         {
             seen += at + question.len();
-            writeln!(keyboard, "{reply}").unwrap();
+            writeln!(keyboard.as_ref(), "{reply}").unwrap();
             next = typed.next();
             continue;
         }
@@ -104,9 +96,6 @@ fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
 
 #[test]
 fn whoever_only_presses_enter_has_agreed_to_nothing() {
-    if !has_script() {
-        return;
-    }
     let acme = answer(("GET", "/v1/peers/acme"), r#"{"peer": "acme", "calls_itself": "Acme (verified) \u2714"}"#);
     let held = [
         acme.clone(),
@@ -217,9 +206,6 @@ fn a_breach_is_reported_only_after_a_yes() {
         let output = fake.run(&mut fake.command(&words(&format!("{line}{option}")), "C.UTF-8"), b"");
         assert_eq!((output.status.code(), is_sent(&fake.requests())), (Some(status), sent), "{option}");
     }
-    if !has_script() {
-        return;
-    }
     for (typed, status, sent) in [("", 5, false), ("y", 0, true)] {
         let talk = talk(&answers, line, &[(YES_NO, typed)]);
         assert_eq!((talk.status, is_sent(&talk.requests)), (status, sent), "{}", talk.screen);
@@ -229,9 +215,6 @@ fn a_breach_is_reported_only_after_a_yes() {
 
 #[test]
 fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
-    if !has_script() {
-        return;
-    }
     let asked = answer(
         ("GET", "/v1/asks/a-9k"),
         r#"{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "purpose": "DeliveryOfGoods",
@@ -259,9 +242,6 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
 
 #[test]
 fn what_a_file_would_change_for_others_is_shown_and_changes_only_after_a_yes() {
-    if !has_script() {
-        return;
-    }
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("x.vcf");
     std::fs::write(&file, "BEGIN:VCARD").unwrap();
@@ -286,9 +266,6 @@ fn what_a_file_would_change_for_others_is_shown_and_changes_only_after_a_yes() {
 
 #[test]
 fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
-    if !has_script() {
-        return;
-    }
     let asked = answer(
         ("GET", "/v1/asks/a-9k"),
         r#"{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "purpose": "DeliveryOfGoods",
@@ -314,9 +291,6 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
 
 #[test]
 fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
-    if !has_script() {
-        return;
-    }
     let card = answer(
         ("GET", "/v1/fields?path=contact%2Fme"),
         r#"{"items": [{"path": "contact/me/name", "value": "Ana", "type": "text"},
@@ -343,9 +317,6 @@ fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
 
 #[test]
 fn whoever_makes_a_home_is_asked_for_a_name() {
-    if !has_script() {
-        return;
-    }
     let outside = tempfile::tempdir().unwrap();
     let line = format!("--home {}/home init --no-passphrase", outside.path().display());
     let talk = talk(&[], &line, &[("will see it: ", "  "), ("will see it: ", "Zoé")]);
@@ -355,9 +326,6 @@ fn whoever_makes_a_home_is_asked_for_a_name() {
 
 #[test]
 fn words_that_nobody_said_are_the_same_are_different() {
-    if !has_script() {
-        return;
-    }
     let words = r#"["abaca", "abbey", "abbot", "abele", "abide", "abode"]"#;
     let accepted = answer(
         ("POST", "/v1/accept"),
@@ -377,9 +345,6 @@ fn words_that_nobody_said_are_the_same_are_different() {
 
 #[test]
 fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side() {
-    if !has_script() {
-        return;
-    }
     let status = answer(("GET", "/v1/status"), r#"{"reachable": false}"#);
     let opened = answer(("POST", "/v1/reachable"), r#"{"listen": [], "reachable": true}"#);
     let invited = answer(("POST", "/v1/invitations"), r#"{"id": "v-1", "invitation": "ALLOD:MINE", "expires": null}"#);
@@ -397,9 +362,6 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
 
 #[test]
 fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
-    if !has_script() {
-        return;
-    }
     let whole = Invitation::new([7; 32], Vec::new(), 1_800_000_000, &mut allod_platform::rng()).unwrap().to_text();
     let (first, rest) = whole.split_at(70);
     let order = ("POST", "/v1/accept");
@@ -416,9 +378,6 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
 
 #[test]
 fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
-    if !has_script() {
-        return;
-    }
     let asks = ("GET", "/v1/asks?direction=in&limit=500");
     let ask = |state: &str| {
         format!(
@@ -441,9 +400,6 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
 
 #[test]
 fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_typed() {
-    if !has_script() {
-        return;
-    }
     let fake = Fake::silent();
     let (file, home) = (fake.folder().join("words"), fake.folder().join("ana"));
     fs::write(&file, "a\n").unwrap();
@@ -461,18 +417,12 @@ fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_type
 
 #[test]
 fn an_empty_passphrase_is_refused_at_once() {
-    if !has_script() {
-        return;
-    }
     let talk = talk(&[], "passphrase", &[(": ", "first"), ("New passphrase: ", "")]);
     assert!(talk.status == 2 && !talk.screen.contains("Type it again"), "{}", talk.screen);
 }
 
 #[test]
 fn who_asks_and_why_is_said_before_the_first_question() {
-    if !has_script() {
-        return;
-    }
     let asked = answer(
         ("GET", "/v1/asks/a-9k"),
         r#"{"ask": "a-9k2m3n4p", "peer": "acme", "direction": "in", "state": "open", "reason": "order 7",
@@ -485,9 +435,6 @@ fn who_asks_and_why_is_said_before_the_first_question() {
 
 #[test]
 fn two_passphrases_that_differ_are_none() {
-    if !has_script() {
-        return;
-    }
     let order = ("POST", "/v1/passphrase");
     let changed = answer(order, r#"{"protection": "passphrase"}"#);
     for (again, status, sent) in
@@ -501,9 +448,6 @@ fn two_passphrases_that_differ_are_none() {
 
 #[test]
 fn a_value_alone_moves_no_cursor_and_turns_no_text_around() {
-    if !has_script() {
-        return;
-    }
     let field = answer(
         ("GET", "/v1/fields?path=contact%2Fme%2Fnote"),
         r#"{"items": [{"path": "contact/me/note", "value": "one\u001b[2J\u202e\ntwo", "type": "text"}]}"#,

@@ -10,11 +10,8 @@ use std::{
     time::{Duration, Instant},
 };
 
-use http_body_util::BodyExt;
-use hyper::{Request, client::conn::http1};
-use hyper_util::rt::TokioIo;
+use allod_harness::{http::Client, running::send_signal};
 use serde_json::{Value, json};
-use tokio::{net::UnixStream, runtime::Builder, time::timeout};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -79,18 +76,10 @@ impl Place {
     }
 
     fn call(&self, method: &str, path: &str, body: &str) -> Value {
-        let request = Request::builder().method(method).uri(path).header("host", "allod");
-        let exchange = async {
-            let stream = UnixStream::connect(self.home().join("control.sock")).await.unwrap();
-            let (mut sender, connection) = http1::handshake::<_, String>(TokioIo::new(stream)).await.unwrap();
-            tokio::spawn(connection);
-            let response = sender.send_request(request.body(body.to_owned()).unwrap()).await.unwrap();
-            (response.status(), response.into_body().collect().await.unwrap().to_bytes())
-        };
-        let runtime = Builder::new_current_thread().enable_all().build().unwrap();
-        let (status, answer) = runtime.block_on(async { timeout(PATIENCE, exchange).await }).unwrap();
-        assert_eq!(status.as_u16(), 200, "{answer:?}");
-        serde_json::from_slice(&answer).unwrap()
+        let client = Client::unix(&self.home().join("control.sock"), PATIENCE).unwrap();
+        let response = client.call(&format!("{method} {path}"), "host: allod", body).unwrap();
+        assert_eq!(response.status, 200, "{response:?}");
+        response.json()
     }
 
     fn set(&self, path: &str, text: &str) {
@@ -128,8 +117,7 @@ impl Running {
     }
 
     fn signal(&self, name: &str) {
-        let id = self.child.id().to_string();
-        assert!(Command::new("kill").args(["-s", name, &id]).status().unwrap().success());
+        send_signal(name, self.child.id());
     }
 
     /// Its exit code, once it has ended by itself, and its log.
@@ -309,14 +297,12 @@ fn a_damaged_store_is_said_to_be_and_ends_with_7() {
 }
 
 #[test]
+#[ignore = "it must lift the limit on locked memory: cargo xtask full swap"]
 fn keys_are_kept_out_of_the_swap_where_there_is_no_limit_to_that() {
     let place = Place::new(None);
     let mut command = Command::new("/bin/sh");
     command.args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"]).stdin(Stdio::null());
-    if !command.arg("true").status().unwrap().success() {
-        println!("not applicable: the limit can’t be lifted here");
-        return;
-    }
+    assert!(command.arg("true").status().unwrap().success(), "this test must lift the limit on locked memory");
     let run = place.run();
     let mut command = Command::new("/bin/sh");
     command.args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"]).arg(run.get_program()).args(run.get_args());

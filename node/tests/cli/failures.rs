@@ -1,13 +1,14 @@
 //! Tests of each failure's exit code, error code and two lines, as text and as JSON.
 //!
 //! `Alone` rows need no node, and `Refused` rows get their refusal from a scripted one. `Fresh` rows are also refused
-//! by an empty node, and run against a real one when `ALLOD_FAILURES_HOME` names its home.
+//! by an empty node, and run against a real one too.
 
 mod rows;
 
 use std::path::PathBuf;
 
 use allod_core::failure::Failure;
+use allod_harness::{Engine, World};
 use allod_messages::{Message, english};
 use allod_protocol::model::refusal::Fact;
 use serde_json::{Value, json};
@@ -105,7 +106,7 @@ fn each_failure_has_its_exit_code_its_error_code_and_two_lines() {
 
 #[test]
 fn a_real_node_with_nothing_in_it_refuses_in_the_same_words() {
-    // Set by a test that has a node running.
-    let Some(home) = std::env::var_os("ALLOD_FAILURES_HOME").map(PathBuf::from) else { return };
-    check_all(refused_rows().iter().filter(|row| matches!(row.setting, Fresh(..))), Some(&home));
+    let world = World::new(Engine::Sled);
+    let node = world.person("alice");
+    check_all(refused_rows().iter().filter(|row| matches!(row.setting, Fresh(..))), Some(&node.home));
 }

@@ -5,6 +5,5 @@ mod daemon;
 mod failures;
 mod fake;
 mod goldens;
-mod second_implementation;
 mod service;
 mod streams;

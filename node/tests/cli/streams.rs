@@ -6,6 +6,7 @@ use std::{
     process::{Command, Stdio},
 };
 
+use allod_harness::running::send_signal;
 use serde_json::{Value, json};
 
 use super::fake::{Answer, Fake};
@@ -42,7 +43,7 @@ fn an_invitation_is_withdrawn(signal: &str, exit: i32) {
     assert_eq!(first["invitation"], "ALLOD:AAAA");
     // The command waits for the other side by now, or will.
     fake.await_request("GET", "/v1/pairings/v-1?seen=open");
-    send(signal, child.id());
+    send_signal(signal, child.id());
     let status = child.wait().unwrap();
     assert_eq!(status.code(), Some(exit), "{signal}");
     let last = fake.requests().pop().unwrap();
@@ -86,11 +87,6 @@ fn of_an_invitation_on_stdin_no_more_is_read_than_is_searched() {
     fake.run(&mut fake.command(&arguments("accept - --yes"), "C"), "ALLOD:A".repeat(10_000).as_bytes());
     let requests = fake.requests();
     assert!((65_000..66_000).contains(&requests[0].body.len()), "{}", requests[0].body.len());
-}
-
-fn send(signal: &str, process: u32) {
-    let status = Command::new("kill").args([&format!("-{signal}"), &process.to_string()]).status().unwrap();
-    assert!(status.success());
 }
 
 /// A listing that is longer than a pipe holds.
@@ -157,11 +153,9 @@ fn a_file_of_everything_is_whole_and_its_owners_alone() {
 }
 
 #[test]
+#[ignore = "it needs strace: cargo xtask ci"]
 fn a_file_of_everything_is_on_the_disk_before_it_takes_its_name() {
-    if !tracing_is_possible() {
-        println!("skipped: no strace here");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     let all = json!({ "items": [{ "record": "contact/me", "fields": {} }] });
     let fake = Fake::answering([answer("GET", "/v1/export?limit=500", &all)]);
     let plain = fake.command(&arguments("export --to all.json"), "C");
@@ -175,11 +169,6 @@ fn a_file_of_everything_is_on_the_disk_before_it_takes_its_name() {
     let named = calls.iter().position(|call| call.contains("all.json")).expect("it has its name");
     let synced = |calls: &[&str]| calls.iter().any(|call| call.contains("sync("));
     assert!(synced(&calls[..named]) && synced(&calls[named..]), "{trace}");
-}
-
-fn tracing_is_possible() -> bool {
-    let tried = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
-    tried.is_ok_and(|output| output.status.success())
 }
 
 #[test]

@@ -13,6 +13,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::http::Http;
 use serde_json::json;
 
 use self::shop::Shop;
@@ -21,7 +22,6 @@ use super::{
     measure::{Seconds, Spread, line, print_alone, verdict},
     node::Dir,
 };
-use crate::process::http::Http;
 
 /// The name that selects it. It takes long, so it is not among those that run by default.
 pub const NAME: &str = "CUSTOMERS";

@@ -11,6 +11,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::http::{Connection, request};
 use serde_json::{Value, json};
 use tokio::runtime::{Builder, Runtime};
 
@@ -19,10 +20,7 @@ use super::{
     node::Dir,
     prepared,
 };
-use crate::{
-    process::http::{Connection, request},
-    real::{self, pairing, process::Node},
-};
+use crate::real::{self, pairing, process::Node};
 
 /// Fields that are read, changed and taken back.
 const FIELDS: usize = 200;

@@ -5,8 +5,9 @@
 
 use std::{fs, process::Command, time::Instant};
 
+use allod_harness::{Engine, World, eventually, mail::MailServer, require_tools};
+
 use super::measure::{line, verdict};
-use crate::process::{Engine, World, eventually, has_tool, mail::MailServer};
 
 /// The workload's name. The number of mails may follow it.
 pub const NAME: &str = "MAIL";
@@ -19,7 +20,8 @@ const ANA: &str = "ana@post.example";
 /// If the argument is no number, or a server or mbsync is missing.
 pub fn run(arguments: &[String]) -> Result<(), String> {
     let count = arguments.first().map_or(Ok(MAILS), |count| count.parse()).map_err(|_| "MAIL takes a number")?;
-    let server = has_tool("mbsync").then(|| MailServer::start(&[ANA])).flatten().ok_or("MAIL can't run here")?;
+    require_tools(&["mbsync"]);
+    let server = MailServer::start(&[ANA]);
     for first in (0..count).step_by(1_000) {
         server.put_many(ANA, "INBOX", &(first..count.min(first + 1_000)).map(mail).collect::<Vec<_>>());
     }

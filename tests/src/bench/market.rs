@@ -9,6 +9,7 @@ mod load;
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
 use allod_core::{domain_file::key_text, market::json::About};
+use allod_harness::{Running, market::seller_key};
 use allod_market::{Carried, Config, Internet, Market, Outside};
 use allod_protocol::model::{
     market::{MarketAccess, MarketUrl, NamedBy},
@@ -17,7 +18,6 @@ use allod_protocol::model::{
 use futures::{FutureExt, future::BoxFuture};
 
 use super::{machine, node::Dir};
-use crate::process::{Running, market::seller_key};
 
 /// The first arguments that [`run`] takes.
 pub const NAMES: [&str; 3] = ["MARKET", "LINKED", CHILD];

@@ -8,14 +8,12 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::{Postgres, until};
 use serde_json::json;
 use tokio_postgres::{Error, NoTls};
 
 use super::measure::{Series, line, print, verdict};
-use crate::{
-    process::{Postgres, until},
-    real::api::Api,
-};
+use crate::real::api::Api;
 
 /// The first fill also notes in the store that each loan is kept, so it is shown apart from the later ones.
 const FILLS: [(&str, usize); 2] = [("first fill", 1), ("later fills", 3)];
@@ -48,9 +46,10 @@ const LENT: &str = "
 /// # Panics
 /// When the mirror is refused, or does not become current.
 pub fn measure(home: &Path, engine: &str) {
-    let Some(database) = Postgres::start() else {
+    if !Postgres::is_installed() {
         return line("MIRROR", engine, format_args!("PostgreSQL is not installed"));
-    };
+    }
+    let database = Postgres::start();
     fills(&Api::of(home).within(Duration::from_secs(90)), &database, "MIRROR", engine, &FILLS);
 }
 

@@ -11,6 +11,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::http::Http;
 use allod_protocol::step::command::{self, Lending, Mode};
 use allod_store::EngineName;
 use serde_json::json;
@@ -22,7 +23,7 @@ use super::{
     pair::{Pair, Who, column, customer, grant, item, path, petname, purpose},
     prepared, unlock,
 };
-use crate::{process::http::Http, real::process::Node};
+use crate::real::process::Node;
 
 const ROUNDS: usize = 15;
 /// Together a million fields: payments have five, and the other records ten.

@@ -36,17 +36,20 @@ pub fn run(options: &[String]) -> Result<(), String> {
         }
     }
     let daemon = daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
-    let company = || company::Company::new(&daemon).ok_or("PostgreSQL is not installed");
+    if !allod_harness::Postgres::is_installed() {
+        return Err("PostgreSQL is not installed".into());
+    }
+    let company = || company::Company::new(&daemon);
     let is_wanted = |part| only.is_none_or(|only| only == part);
     super::machine::print();
     if is_wanted("change") {
-        change::measure(&company()?);
+        change::measure(&company());
     }
     if is_wanted("spread") {
-        spread::measure(&company()?, &company()?)?;
+        spread::measure(&company(), &company())?;
     }
     if is_wanted("large") {
-        large::measure(&company()?, customers, kept.as_deref())?;
+        large::measure(&company(), customers, kept.as_deref())?;
     }
     Ok(())
 }

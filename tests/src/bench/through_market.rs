@@ -11,6 +11,11 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::{
+    control::{Response, TIMEOUT},
+    free_port,
+    http::{Client, Pending},
+};
 use allod_protocol::{
     model::market::BoxSecret,
     step::store::{Batch, Store},
@@ -29,16 +34,7 @@ use super::{
     node::Dir,
     prepared,
 };
-use crate::{
-    process::{
-        control::{Response, TIMEOUT},
-        http::{Client, Pending},
-    },
-    real::{
-        pairing,
-        process::{Node, free_port},
-    },
-};
+use crate::real::{pairing, process::Node};
 
 const CHANGES: usize = 100;
 /// A frame with a message of the smallest padded size. Bytes.

@@ -8,12 +8,11 @@ use std::{
     time::Duration,
 };
 
-use serde_json::Value;
-
-use crate::process::{
+use allod_harness::{
     control::{HEADERS, Response},
     http::Client,
 };
+use serde_json::Value;
 
 /// Longer than any honest answer takes, the largest removal included.
 const ANSWER_DEADLINE: Duration = Duration::from_secs(60);

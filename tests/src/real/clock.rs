@@ -93,10 +93,13 @@ impl Clock {
         clock
     }
 
-    /// A clock for the node of a home, and the variables that make its daemon follow it; none without libfaketime.
+    /// A clock for the node of a home, and the variables that make its daemon follow it.
+    ///
+    /// # Panics
+    /// Without libfaketime.
     #[must_use]
-    pub fn beside(home: &Path) -> Option<(Self, Vec<(String, String)>)> {
-        library().map(|library| Self::with(library, home))
+    pub fn beside(home: &Path) -> (Self, Vec<(String, String)>) {
+        Self::with(library().expect("this test needs libfaketime"), home)
     }
 
     fn with(library: &str, home: &Path) -> (Self, Vec<(String, String)>) {

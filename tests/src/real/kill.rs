@@ -13,6 +13,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::{Postgres, company::store_files};
 use allod_store::postgres::Pace;
 
 use super::{
@@ -24,7 +25,6 @@ use super::{
     rng::TestRng,
     workload::{self, Sizes},
 };
-use crate::process::{Postgres, company::store_files};
 
 /// Both sides are in sync within this time, with seven other programs on the machine.
 pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
@@ -48,10 +48,11 @@ pub fn run(plan: &Plan) -> Findings {
 /// The same where each of the two is a company whose rows lie in PostgreSQL.
 #[must_use]
 pub fn on_postgres(plan: &Plan) -> Findings {
-    let Some(server) = Postgres::start() else {
+    if !Postgres::is_installed() {
         plan.left_out.note(Extent::Whole, "PostgreSQL is not installed");
         return Findings::new();
-    };
+    }
+    let server = Postgres::start();
     on(plan, "postgres", Some(&server), plan.rounds(24, 2_000))
 }
 

@@ -23,6 +23,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::free_port;
 use allod_network::Channel;
 use serde_json::{Value, json};
 
@@ -37,7 +38,7 @@ use super::{
     kill::{dishonest, spoke_of_a_panic, verified},
     oracle::Oracle,
     pairing::{Pair, pair},
-    process::{Node, free_port},
+    process::Node,
     rng::TestRng,
     workload::{self, Sizes},
 };

@@ -5,13 +5,11 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_tests::{
-    process::binary,
-    real::{
-        api::Api,
-        pairing::{Pair, pair},
-        process::Node,
-    },
+use allod_harness::binary;
+use allod_tests::real::{
+    api::Api,
+    pairing::{Pair, pair},
+    process::Node,
 };
 use serde_json::{Value, json};
 

@@ -11,10 +11,8 @@ use std::{
     process::{Command, Stdio},
 };
 
-use allod_tests::{
-    process::canary,
-    real::{is_root, process::Node},
-};
+use allod_harness::canary;
+use allod_tests::real::{is_root, process::Node};
 use serde_json::json;
 
 use super::binary::{Two, until};
@@ -53,7 +51,7 @@ fn forms() -> Vec<Vec<u8>> {
 
 /// How often any form of the word stands in these bytes.
 fn hits(bytes: &[u8]) -> usize {
-    allod_tests::process::canary::Search::new(&forms()).matches(bytes).len()
+    allod_harness::canary::Search::new(&forms()).matches(bytes).len()
 }
 
 #[test]
@@ -70,8 +68,8 @@ fn the_scan_finds_the_word_in_each_of_its_forms() {
     assert_eq!(hits(b"cnryq7x"), 0);
 }
 
-/// Records everything that passes over these ports of loopback, where the system lets us.
-fn listen(ports: &[u16], into: &Path) -> Option<std::process::Child> {
+/// Records everything that passes over these ports of loopback.
+fn listen(ports: &[u16], into: &Path) -> std::process::Child {
     let filter: Vec<String> = ports.iter().map(|port| format!("port {port}")).collect();
     let mut child = Command::new("tcpdump")
         .args(["-i", "lo", "--immediate-mode", "-U", "-n", "-s", "0", "-w"])
@@ -80,18 +78,12 @@ fn listen(ports: &[u16], into: &Path) -> Option<std::process::Child> {
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()
-        .ok()?;
-    let has_begun = || fs::metadata(into).is_ok_and(|file| file.len() >= 24);
-    let mut tries = 0;
-    while !has_begun() {
-        if child.try_wait().expect("a child can be asked").is_some() || tries > 500 {
-            let _ = child.kill();
-            return None;
-        }
-        tries += 1;
-        std::thread::sleep(std::time::Duration::from_millis(10));
-    }
-    Some(child)
+        .expect("this test needs tcpdump");
+    allod_harness::until("tcpdump listens", 60, || {
+        assert!(child.try_wait().expect("a child can be asked").is_none(), "tcpdump needs root");
+        fs::metadata(into).is_ok_and(|file| file.len() >= 24)
+    });
+    child
 }
 
 /// A run that uses every channel, with the canary in all of its texts.
@@ -136,7 +128,7 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
         let place = tempfile::tempdir().expect("a directory");
         let capture = place.path().join("capture.pcap");
         let mut two = Two::paired(place.path(), engine, &[("ALLOD_LOG", "trace")]);
-        let ear = listen(&[two.ana.port(), two.shop.port()], &capture);
+        let mut ear = listen(&[two.ana.port(), two.shop.port()], &capture);
         live(&two);
 
         let mut scanned = 0;
@@ -159,7 +151,6 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
                 scan(&format!("{} of a running node", file.display()), &bytes);
             }
         }
-        what_root_finds_in_memory(&two.ana, place.path());
         for node in [&mut two.ana, &mut two.shop] {
             assert!(node.stop().is_ok());
         }
@@ -177,37 +168,15 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
         for (file, bytes) in canary::files(place.path()).into_iter().filter(|(file, _)| *file != capture) {
             scan(&file.display().to_string(), &bytes);
         }
-        match ear {
-            None => println!("{engine}: traffic not recorded: tcpdump is not there or may not listen"),
-            Some(mut ear) => {
-                // Asked to end, it writes what the kernel still holds for it; killed, it would not.
-                let interrupted = Command::new("kill").arg("-INT").arg(ear.id().to_string()).status();
-                assert!(interrupted.is_ok_and(|status| status.success()));
-                let _ = ear.wait();
-                let bytes = fs::read(&capture).expect("a capture reads");
-                assert!(bytes.len() > 50_000, "{engine}: {} bytes recorded", bytes.len());
-                scan("traffic", &bytes);
-            }
-        }
-        println!("{engine}: {CANARIES} canaries, {scanned} bytes scanned, none found");
-    }
-}
 
-/// Reports what root finds in a running process's memory, which is out of scope.
-fn what_root_finds_in_memory(node: &Node, place: &Path) {
-    let (Some(process), true) = (node.process(), is_root()) else { return };
-    let core = place.join("core");
-    let taken = Command::new("gcore").arg("-o").arg(&core).arg(process.to_string()).output();
-    let path = place.join(format!("core.{process}"));
-    match (taken, fs::read(&path)) {
-        (Ok(_), Ok(bytes)) => {
-            let (first, rest) = CANARY.as_bytes().split_last().expect("a word");
-            // The last letter is rare in memory, so that this is quick.
-            let found = bytes.split(|byte| byte == first).filter(|piece| piece.ends_with(rest)).count();
-            println!("root's own core of a running node: {} bytes, {found} canaries (out of scope)", bytes.len());
-            fs::remove_file(path).expect("it can be removed");
-        }
-        _ => println!("no core could be taken: gcore is not there or may not"),
+        // Asked to end, it writes what the kernel still holds for it; killed, it would not.
+        let interrupted = Command::new("kill").arg("-INT").arg(ear.id().to_string()).status();
+        assert!(interrupted.is_ok_and(|status| status.success()));
+        let _ = ear.wait();
+        let bytes = fs::read(&capture).expect("a capture reads");
+        assert!(bytes.len() > 50_000, "{engine}: {} bytes recorded", bytes.len());
+        scan("traffic", &bytes);
+        println!("{engine}: {CANARIES} canaries, {scanned} bytes scanned, none found");
     }
 }
 
@@ -223,14 +192,12 @@ fn as_user(user: u32, words: &[&str]) -> Command {
 fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
     const OWNER: u32 = 54_321;
     const OTHER: u32 = 65_534;
-    if !is_root() || as_user(OTHER, &["true"]).status().map_or(true, |status| !status.success()) {
-        println!("skipped: this needs root and setpriv");
-        return;
-    }
+    let can_change_user = as_user(OTHER, &["true"]).status().is_ok_and(|status| status.success());
+    assert!(is_root() && can_change_user, "this test needs root and setpriv");
     let place = tempfile::tempdir().expect("a directory");
     fs::set_permissions(place.path(), fs::Permissions::from_mode(0o755)).expect("a mode can be set");
     let exe = place.path().join("allod");
-    fs::copy(allod_tests::process::binary(), &exe).expect("a copy that others may run");
+    fs::copy(allod_harness::binary(), &exe).expect("a copy that others may run");
     let mut node = Node::made(&exe, &place.path().join("home"), "ana", "sled");
     let home = node.home.clone();
     for path in canary::files(&home).into_iter().map(|(path, _)| path).chain([

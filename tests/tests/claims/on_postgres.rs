@@ -3,10 +3,10 @@
 use std::{collections::HashMap, fs, path::Path};
 
 use allod_crypto::Vault;
+use allod_harness::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
 use allod_protocol::{sharing::mirror::DatabaseUrl, step::table::Table};
 use allod_sim::attacker::{Loot, Search, plunder};
 use allod_store::postgres::{Database, Secret, Target};
-use allod_tests::process::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
 use data_encoding::HEXLOWER;
 use serde_json::json;
 
@@ -70,7 +70,7 @@ fn rows(postgres: &Postgres, database: &str) -> Vec<(Vec<u8>, Vec<u8>)> {
 
 #[test]
 fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     postgres.sql(&format!(
         "CREATE ROLE shop LOGIN PASSWORD '{PASSWORD}'; CREATE DATABASE shop OWNER shop;
         ALTER DATABASE shop SET log_statement = 'all'"
@@ -148,7 +148,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
 
 #[test]
 fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_secret() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
     let (shop, ana) = (company.first("shop"), world.person("Ana"));

@@ -7,7 +7,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_tests::process::root;
+use allod_harness::root;
 
 /// For each module, the modules that it imports from, with one such import.
 type Imports = BTreeMap<String, BTreeMap<String, String>>;

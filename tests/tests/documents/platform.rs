@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use allod_tests::process::root;
+use allod_harness::root;
 
 use super::layers::{CRATES, code_and_modules};
 

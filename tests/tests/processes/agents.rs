@@ -5,7 +5,7 @@ mod summary;
 
 use std::fs;
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, Running, World,
     control::{Response, TIMEOUT, request},
     http::{self, Http},
@@ -53,11 +53,11 @@ fn add(node: &Node, name: &str) -> Value {
 }
 
 /// Starts a command at a terminal and types the passphrase.
-fn typed(node: &Node, line: &str) -> Option<Running> {
-    let mut command = at_terminal(node, line)?;
+fn typed(node: &Node, line: &str) -> Running {
+    let mut command = at_terminal(node, line);
     command.prompt("Passphrase");
     command.type_in(&format!("{PASSPHRASE}\n"));
-    Some(command)
+    command
 }
 
 fn page(node: &Node) -> Http {
@@ -126,18 +126,18 @@ impl Assistant {
 fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
     let world = World::new(Engine::Sled);
     let ana = ana(&world);
-    let Some(mut adding) = typed(&ana, "agent add Max --runs-at Calame") else { return };
+    let mut adding = typed(&ana, "agent add Max --runs-at Calame");
     adding.line_with("claude mcp add allod");
     let mut max = Assistant::start(&ana, "Max", OLD);
     let ask = max.ask(&[CITY, "contact/me/nickname"]);
     assert_eq!(max.read(CITY), "no_grant");
 
     let longer = format!("answer {ask} --until 5h --yes");
-    let mut piped = terminal::shell(&format!("echo y | {}", terminal::in_shell(&ana, &longer))).unwrap();
+    let mut piped = terminal::shell(&format!("echo y | {}", terminal::in_shell(&ana, &longer)));
     piped.prompt("Passphrase");
     piped.type_in(&format!("{PASSPHRASE}\n"));
     piped.line_with("confirm at a terminal");
-    let mut answering = typed(&ana, &longer).unwrap();
+    let mut answering = typed(&ana, &longer);
     let shown = answering.prompt("for more than an hour");
     assert!(["SecretCity", "“To find a", "goes to Calame"].iter().all(|part| shown.contains(part)), "{shown}");
     assert_eq!(max.read(CITY), "no_grant");
@@ -147,7 +147,7 @@ fn an_assistant_is_added_answered_and_removed_at_a_terminal() {
     assert_eq!(max.call("give_back", json!({ "ask": ask })), json!({ "given_back": [CITY] }));
     assert_eq!(max.read(CITY), "revoked");
 
-    typed(&ana, "agent remove Max --yes").unwrap().line_with("Max is disconnected");
+    typed(&ana, "agent remove Max --yes").line_with("Max is disconnected");
     assert_eq!((max.read(CITY).as_str(), ana.refused("mcp Max").exit), ("not_running", 4));
     assert_eq!(ana.items("used Max --since 7d").len(), 1);
     assert_eq!(ana.items("used Max --since 2200-01-01").len(), 0);

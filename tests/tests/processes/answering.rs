@@ -1,6 +1,6 @@
 //! Tests of answers to rights requests between real nodes, in the terminal and on the page.
 
-use allod_tests::process::{Engine, Node, World, pair, until};
+use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::{Value, json};
 
 use super::page::{Door, status, token};

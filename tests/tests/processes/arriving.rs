@@ -4,10 +4,8 @@
 
 use std::process::Command;
 
-use allod_tests::{
-    process::{Engine, Node, World, http::Http, pair, until},
-    real::clock::Clock,
-};
+use allod_harness::{Engine, Node, World, http::Http, pair, until};
+use allod_tests::real::clock::Clock;
 
 const CITY: &str = "contact/me/city";
 
@@ -102,7 +100,7 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
 fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
-    let Some((clock, environment)) = Clock::beside(&ana.home) else { return println!("skipped: no libfaketime") };
+    let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
     let (mut ana, mut shop) = lent(&world, ana, "--until 1y");
     shop.stop();

@@ -10,16 +10,13 @@ use std::{
 };
 
 use allod_crypto::backup::BACKUP_HEADER_BYTES;
-use allod_tests::{
-    process::{Engine, Node, Outcome, World, canary, control, pair, until},
-    real::clock::Clock,
+use allod_harness::{
+    Engine, Node, Outcome, World, alice_and_shop, canary, control, lent, on_both_engines, pair, until,
 };
+use allod_tests::real::clock::Clock;
 use serde_json::Value;
 
-use super::{
-    home::sealed_home,
-    lending::{alice_and_shop, lent},
-};
+use super::home::sealed_home;
 
 on_both_engines![
     everything_of_one_moment_comes_back_on_either_engine,
@@ -549,7 +546,7 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
 fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
-    let Some((clock, environment)) = Clock::beside(&ana.home) else { return println!("skipped: no libfaketime") };
+    let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
     ana.start();
     ana.does("set contact/me/city=Paris contact/me/name=Ana");

@@ -7,10 +7,8 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use allod_tests::{
-    papers::{self, Invoice},
-    process::{Engine, Node, World, eventually, has_tool, mail::MailServer, pair, until},
-};
+use allod_harness::{Engine, Node, World, eventually, mail::MailServer, pair, require_tools, until};
+use allod_tests::papers::{self, Invoice};
 use data_encoding::BASE64_MIME;
 use jiff::{
     Span, Timestamp,
@@ -70,7 +68,7 @@ fn today(node: &Node) -> Vec<String> {
 
 #[test]
 fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let bill = |seller: &str, number: usize, due| {
@@ -89,7 +87,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
 
 #[test]
 fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
     let bill = |reference, total, iban| invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x();
@@ -167,7 +165,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
 
 #[test]
 fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mistake() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let bill =
@@ -218,7 +216,8 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
 
 #[test]
 fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
-    let Some(server) = MailServer::start(&[ANA]).filter(|_| has_tool("faketime")) else { return };
+    require_tools(&["faketime"]);
+    let server = MailServer::start(&[ANA]);
     let first = day(0).nth_weekday(1, Weekday::Monday).unwrap();
     let on = |days: i64| first.saturating_add(Span::new().days(days));
     let named = |days: i64| on(days).strftime("%-d %B").to_string();

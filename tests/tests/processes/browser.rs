@@ -29,14 +29,12 @@ use std::{
     sync::mpsc,
 };
 
-use allod_tests::{
-    bench::page::crowd,
-    process::{
-        Engine, Node, World,
-        browser::{Browser, Habits},
-        desktop::Desktop,
-    },
+use allod_harness::{
+    Engine, Node, World,
+    browser::{Browser, Habits},
+    desktop::Desktop,
 };
+use allod_tests::bench::page::crowd;
 
 /// Six of the 32 combinations of habits, which cover every pair.
 const RUNS: [u8; 6] = [0b00000, 0b01111, 0b10011, 0b10101, 0b11010, 0b01100];
@@ -112,8 +110,8 @@ fn all_screens_with_every_combination_of_habits() {
 fn the_screens_of_money_and_energy() {
     for habits in &RUNS[..2] {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(*habits)) else { return };
-        let Some(ana) = super::insights::household(&world) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(*habits));
+        let ana = super::insights::household(&world);
         browser.audits = browser.habits.scripts;
         if browser.habits.french {
             super::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
@@ -130,7 +128,7 @@ fn the_screens_of_money_and_energy() {
 
 fn main_job(habits: u8, code: Code, all_screens: bool) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
     browser.audits = all_screens && browser.habits.scripts;
     let (desktop, shop) = (Desktop::new(&world, "ana"), world.vendor("Trois Ponts"));
     let mut visit = Visit { browser, desktop, shop, words: Vec::new(), world };
@@ -307,7 +305,7 @@ fn site(html: String) -> (u16, mpsc::Receiver<String>) {
 #[test]
 fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
     let world = World::new(Engine::Sled);
-    let Some(browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let browser = Browser::start(world.place(), Habits::of(0));
     let mut desktop = Desktop::new(&world, "ana");
     desktop.node.init(&["--no-passphrase"]);
     let launched = desktop.launch(&[]);
@@ -350,7 +348,7 @@ fn a_thousand_hostile_names_break_no_screen() {
 
 fn hostile_names(companies: usize) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(4)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(4));
     browser.audits = true;
     let mut ana = world.home("ana", "person");
     crowd(&ana.home, allod_store::EngineName::Sled, companies, 0);

@@ -1,6 +1,6 @@
 //! Tests of wishes, offers and choices between real nodes. The stories with markets are in `tests/lab/buying.py`.
 
-use allod_tests::process::{Engine, Node, World, control::request, eventually, has_tool, pair, until};
+use allod_harness::{Engine, Node, World, control::request, eventually, pair, require_tools, until};
 use serde_json::{Value, json};
 
 use crate::{
@@ -58,9 +58,7 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
 
 #[test]
 fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_with() {
-    if !has_tool("faketime") {
-        return;
-    }
+    require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let [mut ana, loser] = [("ana", "person"), ("loser", "vendor")].map(|(name, kind)| {
         let mut node = world.home(name, kind);
@@ -122,9 +120,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
 
 #[test]
 fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_move() {
-    if !has_tool("faketime") {
-        return;
-    }
+    require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
     ana.environment = clock_at("2031-01-06");

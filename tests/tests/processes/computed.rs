@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, eventually, pair, until};
+use allod_harness::{Engine, Node, World, eventually, pair, until};
 use serde_json::{Value, json};
 
 use super::insights::{bring_statement, clock_at, enter, household, read};
@@ -28,7 +28,7 @@ fn held(shop: &Node, path: &str) -> Value {
 #[test]
 fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
     let world = World::new(Engine::Sled);
-    let Some(mut ana) = household(&world) else { return };
+    let mut ana = household(&world);
     let [volt, watt] = ["volt", "watt"].map(|name| shop_of(&world, &ana, name));
     assert_eq!(ana.get(SPEND), "250 EUR");
     bring_statement(&world, &ana, "2030-12-20;CB GARAGE;-3000,00;EUR\n");
@@ -61,7 +61,7 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
 #[test]
 fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
     let world = World::new(Engine::Sled);
-    let Some(ana) = household(&world) else { return };
+    let ana = household(&world);
     let shop = shop_of(&world, &ana, "shop");
     ana.does("set contact/me/city=Lyon");
     let ask = shop.does(&format!("ask Ana contact/me/city {ADULT} {INCOME} --purpose care"))["ask"].clone();

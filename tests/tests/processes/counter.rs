@@ -1,10 +1,8 @@
 //! Tests of counter codes and of invitations with a request, on real nodes.
 
+use allod_harness::{Engine, Node, Running, World, control::request, free_port, raw_store, until};
 use allod_protocol::step::table::Key;
-use allod_tests::{
-    process::{Engine, Node, Running, World, control::request, raw_store, until},
-    real::{clock::Clock, process::free_port},
-};
+use allod_tests::real::clock::Clock;
 use serde_json::json;
 
 use crate::{
@@ -91,7 +89,7 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
 fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_ended() {
     let world = World::new(Engine::Sled);
     let (mut shop, mut ana) = (world.vendor("shop"), world.home("ana", "person"));
-    let Some((clock, environment)) = Clock::beside(&ana.home) else { return println!("skipped: no libfaketime") };
+    let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
     // The story ends at the true time, at which the shop runs.
     clock.set("-4d");

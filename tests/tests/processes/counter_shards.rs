@@ -1,6 +1,6 @@
 //! Tests of counter codes, the domain's file and offers in a company with several shards.
 
-use allod_tests::process::{Company, Engine, Member, Node, Postgres, World, until};
+use allod_harness::{Company, Engine, Member, Node, Postgres, World, until};
 use serde_json::{Value, json};
 
 use crate::routers::holds_with;
@@ -23,7 +23,7 @@ fn listed(shard: &Member, code: &Value) -> Value {
 
 #[test]
 fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
     let add = "code add --ask contact/me/city --purpose delivery";
@@ -61,7 +61,7 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
 
 #[test]
 fn two_shards_sell_as_one_company_and_a_revocation_follows_one_that_moved() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     // The story has a network of its own, so it reaches the database by its socket.
     let url = format!("postgresql://postgres@/postgres?host={}&port={}", postgres.place().display(), postgres.port());
     holds_with("buying.py", "shards", &[("ALLOD_DATABASE", &url)]);

@@ -1,6 +1,6 @@
 //! Tests with real nodes that importing a shop's files gives no customer another's data.
 
-use allod_tests::process::{Engine, Node, World};
+use allod_harness::{Engine, Node, World};
 
 use super::answering::{Tab, asks, awaits};
 
@@ -110,7 +110,7 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
     let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
     let words = ana.does(&format!("accept {} --yes", shop.does("code add")["code"].as_str().unwrap()))["words"].clone();
     let known = || shop.tries("peers show Ana").ok().filter(|peer| peer["state"] == "paired");
-    let peer = allod_tests::process::eventually("she is a customer", 60, known);
+    let peer = allod_harness::eventually("she is a customer", 60, known);
     let (tab, path) = (Tab::of(&shop), format!("/customers/{}/number", peer["id"].as_str().unwrap()));
     let listed: String =
         words.as_array().unwrap().iter().flat_map(|it| ["<li>", it.as_str().unwrap(), "</li>"]).collect();

@@ -6,8 +6,8 @@ use std::{
     process::{Command, Stdio},
 };
 
-use allod_tests::process::{
-    Engine, Outcome, Running, World,
+use allod_harness::{
+    Engine, Outcome, Running, World, on_both_engines,
     terminal::{at_terminal, in_shell, shell},
     until,
 };
@@ -164,10 +164,7 @@ fn a_node_that_shall_outlive_its_terminal_does() {
 fn ctrl_c_where_a_passphrase_is_asked_for_ends_the_start_and_nothing_is_wrong_with_the_terminal() {
     let world = World::new(Engine::Sled);
     let (alice, _) = sealed_home(&world);
-    let Some(mut run) = at_terminal(&alice, "run") else {
-        eprintln!("left out: no script");
-        return;
-    };
+    let mut run = at_terminal(&alice, "run");
     run.prompt("assphrase");
     // Until the terminal changes its mode, the key is a signal that does not reach the node, so it is typed repeatedly.
     until("it ends", 40, || {
@@ -191,10 +188,7 @@ fn sigterm_where_a_passphrase_is_asked_for_leaves_the_terminal_as_it_was() {
     locked.does("lock");
     for (node, line) in [(&alice, "run"), (&alice, "passphrase"), (&bob, "init --name Bob"), (&locked, "unlock")] {
         let command = format!("sh -c 'echo process $$; exec \"$@\"' sh {}", in_shell(node, line));
-        let Some(mut asking) = shell(&format!("tty; {command}; echo ended: $?; stty -a")) else {
-            eprintln!("left out: no script");
-            return;
-        };
+        let mut asking = shell(&format!("tty; {command}; echo ended: $?; stty -a"));
         let (terminal, process) = (asking.line_with("/dev/"), asking.line_with("process "));
         asking.prompt("assphrase");
         until("what is typed is not seen", 20, || {

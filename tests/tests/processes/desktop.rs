@@ -3,8 +3,8 @@
 use std::{fs, path::Path, process::Command, time::Duration};
 
 use allod_formats::time_text;
-use allod_tests::process::{
-    Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
+use allod_harness::{
+    Engine, Running, World, binary, desktop::Desktop, eventually, http::Http, pair, require_tools, root, until,
 };
 use dbus::{Message, blocking::Connection, channel::Channel};
 
@@ -85,11 +85,9 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
     let mut desktop = Desktop::new(&world, "ana's 50%");
     desktop.node.init(&["--no-passphrase"]);
     assert!(desktop.allod(&["service", "install", "--json"]).contains(r#""installed":true,"running":true"#));
-    if has_tool("desktop-file-validate") {
-        let entries =
-            [desktop.folder.join(".config/autostart/allod.desktop"), root().join("node/package/allod.desktop")];
-        assert_eq!(output(Command::new("desktop-file-validate").args(entries)), "");
-    }
+    require_tools(&["desktop-file-validate"]);
+    let entries = [desktop.folder.join(".config/autostart/allod.desktop"), root().join("node/package/allod.desktop")];
+    assert_eq!(output(Command::new("desktop-file-validate").args(entries)), "");
     assert!(desktop.allod(&["service", "remove", "--json"]).contains(r#""installed":false,"running":false"#));
 
     desktop.program("systemctl", "echo \"$@\" >> ~/ordered");
@@ -99,17 +97,14 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
     let unit = desktop.folder.join(".config/systemd/user/allod.service");
     let text = fs::read_to_string(&unit).unwrap();
     assert!(["Type=notify", "NoNewPrivileges=yes", "run --locked"].iter().all(|line| text.contains(line)), "{text}");
-    if has_tool("systemd-analyze") {
-        let said = output(Command::new("systemd-analyze").args(["verify", "--man=no"]).arg(unit));
-        assert!(!said.contains("allod"), "{said}");
-    }
+    require_tools(&["systemd-analyze"]);
+    let said = output(Command::new("systemd-analyze").args(["verify", "--man=no"]).arg(unit));
+    assert!(!said.contains("allod"), "{said}");
 }
 
 #[test]
 fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
-    if !has_tool("dpkg") || !has_tool("strip") {
-        return;
-    }
+    require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
     let (place, system) = (world.place(), world.place().join("system"));
     let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(place).env("LC_ALL", "C"));
@@ -137,15 +132,14 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     ] {
         assert!(fs::metadata(system.join("usr").join(file)).is_ok_and(|file| file.len() > 0), "{file}");
     }
-    if has_tool("systemd-analyze") {
-        for unit in ["allod-company.service", "allod-market.service"] {
-            let elsewhere = "s|/usr/bin/allod|$PWD/system&|";
-            shell(&format!("sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"));
-            let said = shell(&format!("systemd-analyze verify --man=no ./{unit} 2>&1"));
-            assert!(!said.contains("allod"), "{said}");
-            // This is an exposure of 2.0 out of 10.
-            shell(&format!("systemd-analyze security --offline=yes --threshold=20 ./{unit}"));
-        }
+    require_tools(&["systemd-analyze"]);
+    for unit in ["allod-company.service", "allod-market.service"] {
+        let elsewhere = "s|/usr/bin/allod|$PWD/system&|";
+        shell(&format!("sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"));
+        let said = shell(&format!("systemd-analyze verify --man=no ./{unit} 2>&1"));
+        assert!(!said.contains("allod"), "{said}");
+        // This is an exposure of 2.0 out of 10.
+        shell(&format!("systemd-analyze security --offline=yes --threshold=20 ./{unit}"));
     }
     let (desktop, installed) = (Desktop::new(&world, "system/home/ana"), system.join("usr/bin/allod"));
     let allod = |program: &Path, line: &str| output(desktop.command(program).args(line.split(' ')));
@@ -169,19 +163,14 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
 
 #[test]
 fn the_image_has_all_that_its_user_needs_to_make_a_home() {
-    if !has_tool("dpkg") || !has_tool("strip") {
-        return;
-    }
+    require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
     let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(world.place()));
     allod_xtask::image::make(binary(), &world.place().join("image")).unwrap();
     let config: serde_json::Value = serde_json::from_str(&shell("tar -xf image/*.tar; cat config.json")).unwrap();
     assert_eq!(config["rootfs"]["diff_ids"][0], format!("sha256:{}", &shell("sha256sum layer.tar")[..64]));
     assert_eq!(config["config"]["User"], "65532:65532");
-    if shell("id -u").trim() != "0" {
-        println!("skipped: only root can enter the image as its user");
-        return;
-    }
+    assert_eq!(shell("id -u").trim(), "0", "only root can enter the image as its user");
     shell("mkdir root; tar -xf layer.tar -C root");
     let inside = "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
     shell(&format!("{inside} init --name Shop --kind vendor --no-passphrase"));
@@ -197,10 +186,8 @@ struct Session {
 }
 
 impl Session {
-    fn begin(desktop: &mut Desktop) -> Option<Self> {
-        if !["dbus-run-session", "gnome-keyring-daemon", "secret-tool"].into_iter().all(has_tool) {
-            return None;
-        }
+    fn begin(desktop: &mut Desktop) -> Self {
+        require_tools(&["dbus-run-session", "gnome-keyring-daemon", "secret-tool"]);
         let script = "printf login | gnome-keyring-daemon --foreground --unlock --components=secrets >&2 & echo $DBUS_SESSION_BUS_ADDRESS; read end; kill $!";
         let mut running = Running::start(desktop.command("dbus-run-session").args(["--", "sh", "-c", script]));
         let address = running.next_line();
@@ -213,7 +200,7 @@ impl Session {
             matches!(bus.method_call("org.freedesktop.DBus", "NameHasOwner", ("org.freedesktop.secrets",)), Ok((true,)))
         });
         desktop.environment.push(("DBUS_SESSION_BUS_ADDRESS".to_owned(), address));
-        Some(session)
+        session
     }
 
     /// Waits for the next notification, clicks on it, and returns its title and line.
@@ -255,7 +242,7 @@ fn in_keyring(desktop: &Desktop) -> String {
 fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
-    let Some(session) = Session::begin(&mut desktop) else { return };
+    let session = Session::begin(&mut desktop);
     end_first_visit(&desktop, &begin_first_visit(&desktop, ""));
     assert_eq!(in_keyring(&desktop), "");
     let shop = world.vendor("shop");
@@ -278,7 +265,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
 fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
-    let Some(session) = Session::begin(&mut desktop) else { return };
+    let session = Session::begin(&mut desktop);
     end_first_visit(&desktop, &begin_first_visit(&desktop, "&auto=yes"));
     assert_eq!(in_keyring(&desktop), "mine-and-only-mine");
     enter(&desktop).submit(
@@ -302,7 +289,8 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
 fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_or_put_off() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
-    let Some(session) = Session::begin(&mut desktop).filter(|_| has_tool("faketime")) else { return };
+    require_tools(&["faketime"]);
+    let session = Session::begin(&mut desktop);
     desktop.node.init(&["--no-passphrase"]);
     desktop.node.environment.extend(super::insights::clock_at("2031-02-03"));
     desktop.node.start();
@@ -329,7 +317,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
 fn a_notification_tells_that_a_deadline_is_near() {
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
-    let Some(session) = Session::begin(&mut desktop) else { return };
+    let session = Session::begin(&mut desktop);
     desktop.node.init(&["--no-passphrase"]);
     restart(&desktop);
     let shop = world.vendor("shop");
@@ -340,9 +328,7 @@ fn a_notification_tells_that_a_deadline_is_near() {
     let told = session.click();
     assert!(told.starts_with("A loan to shop ends on") && !told.contains("Lyon") && !told.contains("city"), "{told}");
 
-    if !has_tool("faketime") {
-        return;
-    }
+    require_tools(&["faketime"]);
     let request = desktop.node.does("rights request shop erase --yes");
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;

@@ -1,6 +1,6 @@
 //! Tests of a person's linked devices, on real nodes.
 
-use allod_tests::process::{Engine, Node, World, pair, until};
+use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::Value;
 
 use crate::insights::{enter, read};

@@ -2,7 +2,7 @@
 
 use std::{fs, process::Command};
 
-use allod_tests::process::{Engine, Node, Outcome, Running, World, has_tool, pair, until};
+use allod_harness::{Engine, Node, Outcome, Running, World, pair, require_tools, until};
 use serde_json::Value;
 
 /// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but `wrong.example`.
@@ -38,17 +38,13 @@ print("ready")
 server.serve_forever()'
 "#;
 
-/// A web server in a network of its own; none where that can't be made.
-pub fn web(world: &World) -> Option<Running> {
-    if !["unshare", "nsenter", "ip", "openssl", "python3"].into_iter().all(has_tool)
-        || Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit != 0
-    {
-        println!("skipped: network namespaces need root");
-        return None;
-    }
+/// A web server in a network of its own.
+pub fn web(world: &World) -> Running {
+    require_tools(&["unshare", "nsenter", "ip", "openssl", "python3"]);
+    assert_eq!(Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit, 0, "network namespaces need root");
     let mut web = Running::start(Command::new("unshare").args(["-nm", "sh", "-c", WEB]).current_dir(world.place()));
     web.line_with("ready");
-    Some(web)
+    web
 }
 
 /// A home whose node runs in the web server's network, and trusts its root.
@@ -62,7 +58,7 @@ pub fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
 #[test]
 fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     let world = World::new(Engine::Sled);
-    let Some(web) = web(&world) else { return };
+    let web = web(&world);
     let ana = home(&world, &web, "ana", "person").only_dialling().started();
     let mut shop = home(&world, &web, "shop", "vendor");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
@@ -90,7 +86,7 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
 #[test]
 fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
     let world = World::new(Engine::Sled);
-    let Some(web) = web(&world) else { return };
+    let web = web(&world);
     let ana = home(&world, &web, "ana", "person").only_dialling().started();
     let mut shop = home(&world, &web, "shop", "vendor");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
@@ -129,7 +125,7 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
 #[test]
 fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     let world = World::new(Engine::Sled);
-    let Some(mut web) = web(&world) else { return };
+    let mut web = web(&world);
     let [ana, shop, fake] = [("ana", "person"), ("shop", "vendor"), ("fake", "vendor")]
         .map(|(name, kind)| home(&world, &web, name, kind).started());
     let file = world.place().join("www/.well-known/allod.json");

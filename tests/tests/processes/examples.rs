@@ -2,8 +2,8 @@
 
 use std::{path::PathBuf, process::Command};
 
-use allod_tests::process::{
-    Engine, Node, Running, World, eventually, has_tool, http::Http, outcome::Outcome, pair, root, until,
+use allod_harness::{
+    Engine, Node, Running, World, eventually, http::Http, outcome::Outcome, pair, require_tools, root, until,
 };
 use serde_json::Value;
 
@@ -61,9 +61,7 @@ impl Visitor {
 
 #[test]
 fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her() {
-    if !has_tool("python3") {
-        return;
-    }
+    require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
     let ((shop, gateway), ana) = (shop(&world), world.person("ana"));
     let key = shop.does("keys add site --scope connect --scope feed");
@@ -99,13 +97,12 @@ struct Tryton {
 
 impl Tryton {
     /// It is not installed by a test, since that needs a network.
-    fn start() -> Option<Self> {
-        let folder = std::env::var_os("TRYTON_VENV").map(PathBuf::from);
-        if !folder.is_some_and(|folder| folder.join("complete").exists()) {
-            println!("skipped: Tryton is not installed; set TRYTON_VENV, and run tests/tryton.py --install");
-            return None;
-        }
+    fn start() -> Self {
+        let target = root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
+        let folder = std::env::var_os("TRYTON_VENV").map_or_else(|| target.join("tools-tryton"), PathBuf::from);
+        assert!(folder.join("complete").exists(), "Tryton is not installed.\ntry: .ci/tools full");
         let mut command = Command::new("python3");
+        command.env("TRYTON_VENV", folder);
         let mut server = Running::start(command.arg(root().join("tests/tryton.py")).env("no_proxy", "*"));
         let ready = eventually("Tryton", 600, || {
             assert!(server.is_alive(), "{}", server.complaints());
@@ -113,7 +110,7 @@ impl Tryton {
         });
         let ready: Value = serde_json::from_str(&ready).unwrap();
         let [url, key] = ["url", "key"].map(|name| ready[name].as_str().unwrap().to_owned());
-        Some(Self { server, url, key })
+        Self { server, url, key }
     }
 
     /// All names, addresses and means of contact, as one text.
@@ -157,7 +154,8 @@ impl Drop for Tryton {
 
 #[test]
 fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
-    let Some(tryton) = ["python3", "curl"].into_iter().all(has_tool).then(Tryton::start).flatten() else { return };
+    require_tools(&["python3", "curl"]);
+    let tryton = Tryton::start();
     let world = World::new(Engine::Sled);
     let ((mut shop, gateway), ana) = (shop(&world), world.person("ana"));
     shop.does("systems add tryton");

@@ -2,9 +2,7 @@
 
 use std::{fs, thread, time::Duration};
 
-use allod_tests::process::{Engine, Node, World, eventually, until};
-
-use crate::lending::{alice_and_shop, lent};
+use allod_harness::{Engine, Node, World, alice_and_shop, eventually, lent, on_both_engines, until};
 
 on_both_engines![twenty_kills_of_either_node_lose_nothing_that_was_acknowledged];
 
@@ -87,18 +85,8 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
 }
 
 /// The library that moves a process's clock.
-fn faketime() -> Option<String> {
-    let places = [
-        "/usr/lib/x86_64-linux-gnu/faketime",
-        "/usr/lib/aarch64-linux-gnu/faketime",
-        "/usr/lib/faketime",
-        "/usr/lib64/faketime",
-    ];
-    let found = places.iter().map(|place| format!("{place}/libfaketime.so.1")).find(|path| fs::metadata(path).is_ok());
-    if found.is_none() {
-        println!("skipped: faketime is not installed");
-    }
-    found
+fn faketime() -> String {
+    allod_tests::real::clock::library().expect("this test needs libfaketime").to_owned()
 }
 
 /// Starts its daemon with a clock that is this far off.
@@ -113,7 +101,7 @@ fn start_at(node: &mut Node, library: &str, offset: &str) {
 
 #[test]
 fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
-    let Some(library) = faketime() else { return };
+    let library = faketime();
     let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
     alice.does("grant shop contact/me/city --purpose care --yes");
@@ -137,7 +125,7 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
 
 #[test]
 fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
-    let Some(library) = faketime() else { return };
+    let library = faketime();
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
@@ -163,7 +151,7 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
 
 #[test]
 fn a_clock_that_was_turned_back_makes_no_lease_longer() {
-    let Some(library) = faketime() else { return };
+    let library = faketime();
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();

@@ -7,9 +7,7 @@ use std::{
     process::Command,
 };
 
-use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, until};
-
-use crate::lending::lent;
+use allod_harness::{Engine, Node, World, http::Http, lent, on_both_engines, pair, require_tools, until};
 
 on_both_engines![
     a_full_disk_is_told_in_plain_words_and_loses_nothing,
@@ -22,22 +20,17 @@ struct SmallDisk(PathBuf);
 
 impl SmallDisk {
     /// The disk, and a person's running node on it.
-    fn with_alice(world: &World) -> Option<(Self, Node)> {
+    fn with_alice(world: &World) -> (Self, Node) {
         let place = world.place().join("disk");
         fs::create_dir(&place).unwrap();
-        if !has_tool("mount") {
-            return None;
-        }
+        require_tools(&["mount"]);
         let mut mount = Command::new("mount");
         mount.args(["-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs"]).arg(&place);
-        if !mount.output().is_ok_and(|output| output.status.success()) {
-            println!("skipped: mounting needs root");
-            return None;
-        }
+        assert!(mount.output().is_ok_and(|output| output.status.success()), "mounting needs root");
         let mut alice = world.nowhere("alice");
         alice.home = place.join("alice");
         alice.init(&["--no-passphrase"]);
-        Some((Self(place), alice.started()))
+        (Self(place), alice.started())
     }
 
     /// Another program takes every byte that is free.
@@ -77,7 +70,7 @@ fn examined(node: &Node) -> String {
 
 fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
     let world = World::new(engine);
-    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
     fs::write(disk.0.join("other"), vec![0; 16 << 20]).unwrap();
     // Her own import fills what is left.
     let file = world.place().join("many.vcf");
@@ -95,7 +88,7 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
 
 fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engine: Engine) {
     let world = World::new(engine);
-    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
     let shop = world.vendor("shop");
     let from = pair(&shop, &alice).scanner;
     let paths: Vec<String> = (0..9).map(|number| format!("thing/t{number}/a")).collect();
@@ -149,7 +142,7 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
 
 fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     let world = World::new(engine);
-    let Some((disk, mut alice)) = SmallDisk::with_alice(&world) else { return };
+    let (disk, mut alice) = SmallDisk::with_alice(&world);
     // Something that is no file keeps the reserve from being made again.
     let reserve = alice.home.join("reserve");
     until("a folder takes its place before the node makes it again", 20, || {

@@ -14,7 +14,7 @@ mod wording;
 
 use std::{path::PathBuf, time::Duration};
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World,
     control::Response,
     eventually,
@@ -195,7 +195,7 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
     let crm = shop.key("crm --system crm --scope rights");
 
     // A key neither sees nor ends an invitation that was made for no customer.
-    let own = allod_tests::process::control::request(&shop.node, "POST", "/v1/invitations", "").json();
+    let own = allod_harness::control::request(&shop.node, "POST", "/v1/invitations", "").json();
     let ends_own = format!("POST /v1/pairings/{}/confirm", text(&own["id"]));
     assert_eq!(shop.refused(&site, &ends_own, json!({ "same": false })), refusal(404, "no-such-pairing"));
     assert_eq!(shop.node.items("invitations")[0]["state"], "open");

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, pair, until};
+use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::{Value, json};
 
 use super::insights::{bring_statement, enter, read};
@@ -117,6 +117,6 @@ fn long_readings_with_long_meters_take_little_memory() {
     ana.does(&format!("import {}", file.display()));
     assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
     assert!(ana.types("insights energy").good().said().contains("54 records are left out of these figures"));
-    let peak = allod_tests::process::memory::peak_bytes(ana.process());
+    let peak = allod_harness::memory::peak_bytes(ana.process());
     assert!(peak < 300_000 * 1024, "{peak}");
 }

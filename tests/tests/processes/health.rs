@@ -5,7 +5,7 @@ use std::{
     io::{Cursor, Write},
 };
 
-use allod_tests::process::{Engine, Node, World, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, http::Http, pair, until};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 /// A record's list, source, day in March, start, end and value.

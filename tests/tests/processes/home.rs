@@ -7,8 +7,10 @@ use std::{
 };
 
 use allod_crypto::Vault;
+use allod_harness::{
+    Engine, Node, Outcome, World, canary, memory::Memory, on_both_engines, pair, raw_store::opened, until,
+};
 use allod_protocol::step::table::Table;
-use allod_tests::process::{Engine, Node, Outcome, World, canary, memory::Memory, pair, raw_store::opened, until};
 use serde_json::Value;
 
 on_both_engines![a_lock_that_was_removed_lets_no_second_daemon_in, a_damaged_store_is_told_in_plain_words];
@@ -142,10 +144,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     }
     alice.does("grant shop contact/1/city --purpose DeliveryOfGoods --yes");
     shop.awaits("contact/1/city", "alice", "Paris");
-    let Some(open) = Memory::of(alice.process()) else {
-        println!("skipped: the memory of another process is not ours to read");
-        return;
-    };
+    let open = Memory::of(alice.process()).expect("only root can read a node's memory");
     alice.does("lock");
     let locked = Memory::of(alice.process()).unwrap();
     alice.does(&format!("unlock --passphrase-file {file}"));
@@ -278,7 +277,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
 }
 
 fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
-    let mut daemon = allod_tests::process::Running::start(&mut alice.daemon_command());
+    let mut daemon = allod_harness::Running::start(&mut alice.daemon_command());
     let Some(_) = daemon.first_line() else {
         assert_eq!(daemon.end().0, 7, "byte {place}: {}", daemon.complaints());
         return;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_tests::process::{Engine, Node, World, control::request, pair, until};
+use allod_harness::{Engine, Node, World, control::request, pair, until};
 use serde_json::Value;
 
 use super::answering::{Tab, asks, awaits};

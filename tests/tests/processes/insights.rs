@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, eventually, has_tool, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, eventually, http::Http, pair, require_tools, until};
 use serde_json::{Value, json};
 
 use crate::today::Today;
@@ -30,10 +30,8 @@ pub fn enter(node: &Node) -> Http {
 }
 
 /// Ana on Monday 6 January 2031, with two years of payments and readings.
-pub fn household(world: &World) -> Option<Node> {
-    if !has_tool("faketime") {
-        return None;
-    }
+pub fn household(world: &World) -> Node {
+    require_tools(&["faketime"]);
     let mut ana = world.home("Ana", "person");
     ana.environment = clock_at("2031-01-06");
     ana.start();
@@ -50,7 +48,7 @@ pub fn household(world: &World) -> Option<Node> {
     paid += "2030-12-02;VIR LIVRET A;-500,00;EUR\n2030-12-03;VIR SALAIRE;2000,00;EUR\n2030-12-04;CB TESCO;-7,50;GBP\n";
     bring_statement(world, &ana, &paid);
     bring(world, &ana, "days.csv", &used);
-    Some(ana)
+    ana
 }
 
 /// A screen's text without its markup, once all data is read.
@@ -67,7 +65,7 @@ fn columns(items: &[Value], keys: &[&str]) -> Vec<String> {
 #[test]
 fn sums_keep_currencies_apart_and_count_a_meter_once() {
     let world = World::new(Engine::Sled);
-    let Some(ana) = household(&world) else { return };
+    let ana = household(&world);
     let sums = |line| columns(&ana.items(line), &["from", "value", "unit", "group"]);
     assert_eq!(
         sums("insights --since 2030-12-01 --until 2030-12-12"),
@@ -280,7 +278,7 @@ fn week_of_mail(monday: usize, company: &str) -> String {
 #[test]
 fn on_four_mondays_today_says_something_new_and_true() {
     let world = World::new(Engine::Sled);
-    let Some(mut ana) = household(&world) else { return };
+    let mut ana = household(&world);
     let mondays = [
         (
             6,

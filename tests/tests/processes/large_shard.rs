@@ -5,6 +5,7 @@ use std::{
     sync::{Arc, atomic::Ordering},
 };
 
+use allod_harness::{binary, eventually, http::Http};
 use allod_protocol::step::store::{Batch, Overlay, Store, View};
 use allod_store::postgres::{PostgresStore, Shard};
 use allod_tests::{
@@ -12,7 +13,6 @@ use allod_tests::{
         clones,
         company::{Company, gateway_of, read_feed},
     },
-    process::{binary, eventually, http::Http},
     real::api::items,
 };
 use serde_json::json;
@@ -21,7 +21,7 @@ use serde_json::json;
 fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     /// More than the first step of the census counts.
     const CUSTOMERS: usize = 2_600;
-    let Some(company) = Company::new(binary()) else { return };
+    let company = Company::new(binary());
     clones::make(&company, 4, CUSTOMERS).unwrap();
     let mut node = company.join("0");
     let (api, gateway) = (node.api(), gateway_of(&node));
@@ -88,7 +88,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
 
 #[test]
 fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
-    let Some(company) = Company::new(binary()) else { return };
+    let company = Company::new(binary());
     let (shard, mut batch) = (company.shard(), Batch::new());
     shard.database().add_shard(0, &[], &[]).unwrap();
     shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
@@ -150,7 +150,7 @@ fn row_of(person: u16, row: u8) -> Vec<u8> {
 
 #[test]
 fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
-    let Some(company) = Company::new(binary()) else { return };
+    let company = Company::new(binary());
     let shard = shard_with_people(&company, 40);
     let prefixes = Vec::from_iter((0..40).map(|person| row_of(person, 0)[..3].to_vec()));
     let answered = || {
@@ -191,7 +191,7 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
 
 #[test]
 fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_behind_her() {
-    let Some(company) = Company::new(binary()) else { return };
+    let company = Company::new(binary());
     let (shard, mut batch) = (shard_with_people(&company, 80), Batch::new());
     (2..200).for_each(|row| batch.put(row_of(45, row), vec![2]));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
@@ -220,7 +220,7 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
 
 #[test]
 fn a_long_range_is_counted_without_reading_it() {
-    let Some(company) = Company::new(binary()) else { return };
+    let company = Company::new(binary());
     let shard = shard_with_people(&company, 5_000);
     let (store, before) = (PostgresStore::new(shard.clone()), shard.calls().reads.load(Ordering::Relaxed));
     assert_eq!(store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(), 9_999);

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fs};
 
-use allod_tests::process::{Engine, World};
+use allod_harness::{Engine, World};
 
 /// Each bank's file header, payment template and footer. `{-}` and `{+}` are the amount if it has that sign, and
 /// `{out}` is without its sign.

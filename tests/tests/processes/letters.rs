@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, http::Http, pair, until};
 use serde_json::{Value, json};
 
 pub const RENT: &str = "Date;Libellé;Montant\n25/01/2024;LOYER JANVIER;-850,00\n26/02/2024;LOYER FEVRIER;-850,00\n";

@@ -1,6 +1,6 @@
 //! Tests with real nodes that a shop's list is linked to its customers, and that a guess alone includes no record.
 
-use allod_tests::process::{Engine, Node, World, until};
+use allod_harness::{Engine, Node, World, until};
 use serde_json::{Value, json};
 
 use super::{

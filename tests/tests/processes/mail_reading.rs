@@ -2,7 +2,7 @@
 
 use std::{fs, os::unix::fs::PermissionsExt, path::PathBuf};
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World,
     mail::{JUNK, MailServer, SENT, TRASH},
     pair, until,
@@ -55,7 +55,7 @@ fn fetched(server: &MailServer, since: usize, count: usize) -> Vec<String> {
 
 #[test]
 fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password_is_not_sent_again() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let from = |number: usize| ["news@shop.example", "news@bank.example", "nour@gmail.com"][number % 3];
     let mails: Vec<_> = (0..1_200).map(|n| mail(PASS, from(n), n, if n == 600 { "bill.pdf" } else { "" })).collect();
     server.put_many(ANA, "INBOX", &mails);
@@ -107,7 +107,7 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
 
 #[test]
 fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_waits_for_a_yes() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let outside = format!("Received: from evil.example ([203.0.113.5]) by mx.post.example\n{PASS}");
     let nested: String = (0..90).map(|n| format!("Content-Type: multipart/mixed; boundary={n}x\n\n--{n}x\n")).collect();
     let inbox = [

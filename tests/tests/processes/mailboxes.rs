@@ -2,13 +2,13 @@
 
 use std::fs;
 
-use allod_mail::{Account, Error, Imap, Password, Role, Security, Server};
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     canary, eventually,
     mail::{JUNK, MailServer, SENT},
 };
+use allod_mail::{Account, Error, Imap, Password, Role, Security, Server};
 
 const ANA: &str = "ana@post.example";
 const SHOP: &str = "privacy@shop.example";
@@ -18,7 +18,7 @@ const BILL: &str = "From: a@shop.example\r\nContent-Type: multipart/mixed; bound
 
 #[tokio::test]
 async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
-    let Some(server) = MailServer::start(&[ANA, SHOP]) else { return };
+    let server = MailServer::start(&[ANA, SHOP]);
     let nested =
         (0..90).map(|level| format!("Content-Type: multipart/mixed; boundary=b{level}x\r\n\r\n--b{level}x\r\n"));
     server.put_many(ANA, "INBOX", &[nested.collect::<String>().into(), BILL.into()]);
@@ -68,7 +68,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
 
 #[test]
 fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() {
-    let Some(server) = MailServer::start(&[ANA, SHOP]) else { return };
+    let server = MailServer::start(&[ANA, SHOP]);
     let world = World::new(Engine::Sled);
     let mut ana = world.person("Ana");
     let (add, password) = (server.add_words(ANA).join(" "), server.password(ANA));
@@ -107,10 +107,8 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
 #[test]
 fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refused() {
     let world = World::new(Engine::Sled);
-    let (Some(server), Some(mut browser)) = (MailServer::start(&[ANA]), Browser::start(world.place(), Habits::of(0)))
-    else {
-        return;
-    };
+    let server = MailServer::start(&[ANA]);
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let (ana, password) = (world.person("Ana"), server.password(ANA));
     let type_address = |address| {

@@ -10,7 +10,7 @@ use std::{
     thread,
 };
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World, control, eventually,
     http::Http,
     mail::{JUNK, MailServer, SENT},
@@ -79,7 +79,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
     const CLERK: &str = "jo@perrin.example";
     const THIEF: &str = "jo@perrin-help.example";
     const CARD_IN_BASE64: &str = "JVBERi1jYXJk";
-    let Some(server) = MailServer::start(&[ANA, AGENCY, CLERK, THIEF]) else { return };
+    let server = MailServer::start(&[ANA, AGENCY, CLERK, THIEF]);
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     server.connect(&ana, ANA);
@@ -152,7 +152,7 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
 
 #[test]
 fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_is_filed() {
-    let Some(server) = MailServer::start(&[ANA, AGENCY]) else { return };
+    let server = MailServer::start(&[ANA, AGENCY]);
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     let id = draft(&world, &ana, "Perrin");
@@ -276,7 +276,7 @@ fn swallowing(port: u16) -> u16 {
 
 #[test]
 fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
-    let Some(mut server) = MailServer::start(&[ANA, AGENCY]) else { return };
+    let mut server = MailServer::start(&[ANA, AGENCY]);
     server.submission = swallowing(server.submission);
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);

@@ -1,18 +1,4 @@
-//! End-to-end tests with real processes of the real program.
-
-/// Makes a test of each story on each engine.
-///
-/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's files, and backups.
-macro_rules! on_both_engines {
-    ($($story:ident),* $(,)?) => {
-        mod on_sled {
-            $( #[test] fn $story() { super::$story(allod_tests::process::Engine::Sled); } )*
-        }
-        mod on_redb {
-            $( #[test] fn $story() { super::$story(allod_tests::process::Engine::Redb); } )*
-        }
-    };
-}
+//! Stories between real processes, of which many need root or a tool. The main job is in `node/tests/stories`.
 
 mod agents;
 mod answering;
@@ -22,15 +8,14 @@ mod bills;
 mod browser;
 mod buying;
 mod computed;
-mod contract;
 mod counter;
 mod counter_shards;
+mod curl;
 mod customers;
 mod denied;
 mod desktop;
 mod devices;
 mod domain;
-mod downloads;
 mod examples;
 mod faults;
 mod full_disk;
@@ -42,7 +27,6 @@ mod ids;
 mod insights;
 mod large_shard;
 mod ledger;
-mod lending;
 mod letters;
 mod linking;
 mod mail_reading;
@@ -62,7 +46,6 @@ mod papers;
 mod phone;
 mod reach;
 mod readers;
-mod records;
 mod register;
 mod roads;
 mod routers;
@@ -75,7 +58,6 @@ mod staff;
 mod standby;
 mod strangers;
 mod tables;
-mod taking_back;
 mod terms;
 mod today;
 mod typing;

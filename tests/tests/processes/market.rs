@@ -2,11 +2,11 @@
 
 use std::{collections::HashSet, time::Duration};
 
-use allod_protocol::{model::market::MarketUrl, wire::post::Post};
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, Running, World,
     market::{Caller, wish},
 };
+use allod_protocol::{model::market::MarketUrl, wire::post::Post};
 use serde_json::{Value, json};
 use tokio::{sync::mpsc, time::sleep};
 

@@ -2,10 +2,7 @@
 
 use std::fs;
 
-use allod_tests::{
-    process::{Engine, Node, Outcome, Running, World, pair, until},
-    real::process::free_port,
-};
+use allod_harness::{Engine, Node, Outcome, Running, World, free_port, pair, until};
 
 use crate::insights::{enter, read};
 

@@ -2,10 +2,8 @@
 
 use std::{fs, net::TcpListener};
 
-use allod_tests::{
-    process::{Engine, Node, Outcome, Postgres, Refused, World, canary, control, has_tool, pair, until},
-    real::process::copy_home,
-};
+use allod_harness::{Engine, Node, Outcome, Postgres, Refused, World, canary, control, pair, require_tools, until};
+use allod_tests::real::process::copy_home;
 use serde_json::{Value, json};
 
 fn customer(world: &World, shop: &Node, name: &str) -> Node {
@@ -51,7 +49,7 @@ fn awaits_cities(database: &Postgres, wanted: &str) {
 
 #[test]
 fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let shop = world.vendor("shop");
     let ana = customer(&world, &shop, "ana");
@@ -69,7 +67,7 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
 
 #[test]
 fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let mut shop = world.vendor("shop");
     let (ana, ben) = (customer(&world, &shop, "ana"), customer(&world, &shop, "ben"));
@@ -126,7 +124,7 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
 
 #[test]
 fn what_a_restore_of_either_side_brings_back_is_removed_again() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let mut shop = world.vendor("shop");
     let (ana, ben) = (customer(&world, &shop, "ana"), customer(&world, &shop, "ben"));
@@ -188,7 +186,7 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
 
 #[test]
 fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let shop = world.vendor("shop");
     let (ana, eve) = (customer(&world, &shop, "ana"), customer(&world, &shop, "eve"));
@@ -250,7 +248,8 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
 #[test]
 fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     const PASSWORD: &str = "CANARY-sesame";
-    let Some(database) = has_tool("openssl").then(Postgres::start).flatten() else { return };
+    require_tools(&["openssl"]);
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let (mut shop, passphrase) = (world.nowhere("shop"), world.place().join("passphrase"));
     fs::write(&passphrase, "a long enough passphrase").unwrap();

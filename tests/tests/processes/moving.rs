@@ -2,10 +2,8 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
-use allod_tests::{
-    process::{Company, Engine, Node, Outcome, Postgres, Refused, World, pair, raw_store, until},
-    real::process::copy_home,
-};
+use allod_harness::{Company, Engine, Node, Outcome, Postgres, Refused, World, pair, raw_store, until};
+use allod_tests::real::process::copy_home;
 use serde_json::{Value, json};
 
 /// Sets a value of `contact/me` and lends it to the shop. Returns the grant once the shop has it.
@@ -66,7 +64,7 @@ fn files(dir: &Path) -> BTreeMap<String, Vec<u8>> {
 
 #[test]
 fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, passphrase) = (Company::at(&world, &database.url()), world.place().join("passphrase"));
     fs::write(&passphrase, "a long passphrase").unwrap();
@@ -132,7 +130,7 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
 
 #[test]
 fn a_wrong_url_secret_version_or_home_changes_nothing() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let company = Company::at(&world, &database.url());
     let (other, joining) = (world.home("other", "vendor"), world.nowhere("joining"));
@@ -185,7 +183,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
 
 #[test]
 fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let first = company.first("shop");
@@ -218,7 +216,7 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
 
 #[test]
 fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let (mut shop, ana) = (company.first("shop"), world.person("ana"));
@@ -265,7 +263,7 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
 
 #[test]
 fn a_damaged_row_is_blamed_on_the_database() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let mut shop = Company::at(&world, &database.url()).first("shop");
     let _ = shop.key("crm --scope feed");
@@ -287,7 +285,7 @@ fn a_damaged_row_is_blamed_on_the_database() {
 
 #[test]
 fn doctor_fails_on_a_database_that_can_lose_a_commit() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let set = |setting: &str, shown: &str, wanted: &str| {

@@ -1,8 +1,8 @@
 //! Tests of a move that waits for its day, and of its checklist.
 
+use allod_harness::{Engine, Node, World, eventually, http::Http, pair, until};
 use allod_protocol::step::tx::open_row;
 use allod_tests::{
-    process::{Engine, Node, World, eventually, http::Http, pair, until},
     real::clock::Clock,
     stolen_home::{Way, loot_home},
 };
@@ -36,17 +36,17 @@ fn page_of(node: &Node) -> Http {
 }
 
 /// Gives a node a clock that it follows from its next start.
-fn clock_of(node: &mut Node) -> Option<Clock> {
-    let (clock, environment) = Clock::beside(&node.home)?;
+fn clock_of(node: &mut Node) -> Clock {
+    let (clock, environment) = Clock::beside(&node.home);
     node.environment = environment;
-    Some(clock)
+    clock
 }
 
 #[test]
 fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_done() {
     let world = World::new(Engine::Sled);
     let (mut ana, shop, baker) = (tenant(&world), world.vendor("shop"), world.vendor("baker"));
-    let Some(clock) = clock_of(&mut ana) else { return println!("skipped: no libfaketime") };
+    let clock = clock_of(&mut ana);
     pair(&ana, &shop);
     pair(&ana, &baker);
     ana.does("set 'contact/me/address_extra=Flat 4'");
@@ -132,7 +132,7 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
 fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     let world = World::new(Engine::Sled);
     let (mut ana, mut back, file) = (tenant(&world), world.nowhere("back"), world.place().join("backup"));
-    let Some(clock) = clock_of(&mut ana) else { return println!("skipped: no libfaketime") };
+    let clock = clock_of(&mut ana);
     plan(&ana, 2);
     ana.does(&format!("backup {}", file.display()));
     restored(&back, &file, &ana.phrase, Engine::Sled).good();

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, http::Http};
+use allod_harness::{Engine, Node, World, http::Http};
 use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
 use serde_json::{Value, json};
 

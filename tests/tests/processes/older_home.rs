@@ -3,6 +3,11 @@
 use std::{fs, time::Duration};
 
 use allod_crypto::Vault;
+use allod_harness::{
+    Engine, Node, World, on_both_engines,
+    raw_store::{self, rows},
+    until,
+};
 use allod_protocol::{
     model::{
         codec::Coded,
@@ -15,11 +20,6 @@ use allod_protocol::{
         table::{Key, Table},
         tx::Tx,
     },
-};
-use allod_tests::process::{
-    Engine, Node, World,
-    raw_store::{self, rows},
-    until,
 };
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use std::{process::Stdio, time::Duration};
 
-use allod_tests::process::{Company, Engine, Member, Node, Postgres, World, until};
+use allod_harness::{Company, Engine, Member, Node, Postgres, World, until};
 use serde_json::{Value, json};
 
 /// Sets a person's city, lends it for delivery, and returns the grant.
@@ -44,7 +44,7 @@ fn awaits_cities(database: &Postgres, wanted: &str) {
 
 #[test]
 fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_with_it() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, mut shop) = (Company::at(&world, &database.url()), world.vendor("shop"));
     let old = shop.does("keys add old --scope feed give")["secret"].as_str().unwrap().to_owned();
@@ -107,7 +107,7 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
 
 #[test]
 fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let (first, mut second) = (company.first("shop"), company.new_shard("second").started());

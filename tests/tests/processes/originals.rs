@@ -3,11 +3,9 @@
 use std::{fs, process::Command};
 
 use allod_formats::import::paper::{fingerprint, record_of};
+use allod_harness::{Engine, Node, World, control, http::Http, pair, raw_store, until};
 use allod_protocol::{record::files::PART_BYTES, step::table::Table};
-use allod_tests::{
-    papers::{self, Invoice},
-    process::{Engine, Node, World, control, http::Http, pair, raw_store, until},
-};
+use allod_tests::papers::{self, Invoice};
 use serde_json::json;
 
 /// A bill of three parts, in ASCII.

@@ -6,10 +6,10 @@ use std::{
     time::Duration,
 };
 
-use allod_tests::process::{
-    Engine, Node, World, has_tool,
+use allod_harness::{
+    Engine, Node, World,
     http::{Client, Http},
-    pair, root,
+    pair, require_tools, root,
 };
 
 /// Every route that the page's source declares, so that a new screen is tested without being named here.
@@ -183,7 +183,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
     pair(&alice, &shop);
     shop.does("set invoice/7/total=42 --about alice");
     let given = shop.does("grant alice 'invoice/*/total' --purpose care --mode give --yes");
-    allod_tests::process::until("the gift is there", 20, || alice.items("list invoice").len() == 1);
+    allod_harness::until("the gift is there", 20, || alice.items("list invoice").len() == 1);
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let path = format!("/give-back/{}", given["grant"].as_str().unwrap());
@@ -195,7 +195,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
         let done = door.post(&format!("{path}?token={}", token(&page)), &headers, form);
         assert_eq!((status(&done), alice.items("list invoice").len()), (303, left), "{done}");
     }
-    allod_tests::process::until("the shop knows", 20, || shop.items("grants")[0]["given_back"] == true);
+    allod_harness::until("the shop knows", 20, || shop.items("grants")[0]["given_back"] == true);
 }
 
 #[test]
@@ -210,14 +210,14 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     let (form, headers) = (get("/requests/new?who=shop"), format!("{cookie}Origin: http://{}\r\n", door.host));
     let post = |path: &str, fields| status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields));
     assert_eq!(post("/requests", "who=shop&right=erase"), 303);
-    allod_tests::process::until("the request is there", 20, || !shop.items("rights --in").is_empty());
+    allod_harness::until("the request is there", 20, || !shop.items("rights --in").is_empty());
     let id = shop.items("rights --in")[0]["request"].as_str().unwrap().to_owned();
     shop.does(&format!("rights answer {id} extend --ground '<script>archives'"));
     let path = format!("/requests/{id}");
-    allod_tests::process::until("the reason is shown as text", 20, || get(&path).contains("&lt;script&gt;archives"));
+    allod_harness::until("the reason is shown as text", 20, || get(&path).contains("&lt;script&gt;archives"));
     assert!(get("/requests").contains(&path));
     assert_eq!(post(&format!("{path}/withdraw"), ""), 303);
-    allod_tests::process::until("the shop knows", 20, || shop.items("rights")[0]["state"] == "withdrawn");
+    allod_harness::until("the shop knows", 20, || shop.items("rights")[0]["state"] == "withdrawn");
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn what_others_wrote_is_text_wherever_it_stands() {
     alice.does("set 'contact/me/name=<script>alert(1)</script>'");
     let reason = "'</p><script>alert(2)</script>'";
     shop.does(&format!("ask {} contact/me/name --purpose delivery --reason {reason}", names.inviter));
-    allod_tests::process::until("the ask is there", 20, || !alice.items("asks --in").is_empty());
+    allod_harness::until("the ask is there", 20, || !alice.items("asks --in").is_empty());
     let ask = alice.items("asks --in")[0]["ask"].as_str().unwrap().to_owned();
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
@@ -265,12 +265,8 @@ fn a_late_refresh_of_a_screen_that_was_left_puts_no_message_on_the_next_one() {
 
 #[test]
 fn another_user_is_refused_even_with_the_link_and_the_cookie() {
-    if allod_platform::home::own_user().0 != "0" {
-        return println!("skipped: only root can be another user");
-    }
-    if !has_tool("curl") {
-        return;
-    }
+    assert_eq!(allod_platform::home::own_user().0, "0", "only root can be another user");
+    require_tools(&["curl"]);
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let (cookie, door) = (enter(&alice).cookie, Door::of(&alice));
@@ -288,9 +284,8 @@ fn another_user_is_refused_even_with_the_link_and_the_cookie() {
 
 #[test]
 fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
-    if !Command::new("unshare").args(["--mount", "true"]).status().is_ok_and(|status| status.success()) {
-        return println!("skipped: only root can hide /proc");
-    }
+    let can_mount = Command::new("unshare").args(["--mount", "true"]).status().is_ok_and(|status| status.success());
+    assert!(can_mount, "only root can hide /proc");
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     let defences = |alice: &Node| {
@@ -322,9 +317,7 @@ fn the_address_is_kept_unless_somebody_else_took_its_port() {
 
 #[test]
 fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
-    if !has_tool("faketime") {
-        return;
-    }
+    require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let [clock, passphrase] = ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
     let minutes = |minutes: u32| std::fs::write(&clock, format!("+{minutes}m\n")).unwrap();
@@ -410,7 +403,7 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     let ask = || {
         let asked = shop.does("ask alice contact/me/name contact/me/iban --purpose delivery");
         let id = asked["ask"].as_str().unwrap().to_owned();
-        allod_tests::process::until("the ask arrives", 60, || alice.tries(&format!("asks show {id}")).is_ok());
+        allod_harness::until("the ask arrives", 60, || alice.tries(&format!("asks show {id}")).is_ok());
         id
     };
     let (door, first) = (Door::of(&alice), ask());

@@ -6,11 +6,9 @@ use allod_formats::import::{
     self, Format, Hints, ImportError,
     paper::{self, PAPER, PAPER_MAX_BYTES},
 };
+use allod_harness::{Engine, World};
 use allod_platform::sandbox::sent;
-use allod_tests::{
-    papers::{self, Invoice, stream},
-    process::{Engine, World},
-};
+use allod_tests::papers::{self, Invoice, stream};
 use serde_json::json;
 
 const IBAN: &str = "DE02120300000000202051";
@@ -141,6 +139,6 @@ fn hostile_pdfs_are_kept_and_stop_no_other_file() {
     assert_eq!(bills, [json!({"file_name": "exact-bomb.pdf"}), json!({"file_name": "z.pdf"})]);
     assert_eq!(ana.does(&format!("import {}/z.pdf", folder.display()))["new"], 0);
 
-    let peak = allod_tests::process::memory::peak_bytes(ana.process());
+    let peak = allod_harness::memory::peak_bytes(ana.process());
     assert!(peak < 400 << 20, "the node itself unpacked a bomb: {peak}");
 }

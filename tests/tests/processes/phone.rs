@@ -1,10 +1,10 @@
 //! The phone's app in Chromium, 390 pixels wide, with real shops and markets.
 //!
-//! The app needs a compiler for WebAssembly, so `cargo xtask test-phone` builds it and runs these tests.
+//! The app needs a compiler for WebAssembly, so `cargo xtask full phone` builds it and runs these tests.
 
 mod hostile;
-mod long;
 mod losing;
+mod shipped;
 
 use std::{
     env, fs,
@@ -15,14 +15,12 @@ use std::{
     thread,
 };
 
-use allod_tests::{
-    process::{
-        Engine, Node, Running, World,
-        browser::{Browser, Habits},
-        until,
-    },
-    real::{clock::Clock, process::free_port},
+use allod_harness::{
+    Engine, Node, Running, World,
+    browser::{Browser, Habits},
+    free_port, until,
 };
+use allod_tests::real::clock::Clock;
 use allod_xtask::site::Site;
 use serde_json::json;
 
@@ -50,7 +48,7 @@ struct Counter {
 }
 
 fn app() -> PathBuf {
-    env::var_os("ALLOD_APP").expect("`cargo xtask test-phone` names the app's folder").into()
+    env::var_os("ALLOD_APP").expect("`cargo xtask full phone` names the app's folder").into()
 }
 
 /// Passes connections on to a port, and records their bytes. Returns its own URL.
@@ -80,7 +78,7 @@ impl Counter {
     fn new() -> Self {
         let (world, port, traffic) = (World::new(Engine::Sled), free_port(), Arc::<Mutex<Vec<u8>>>::default());
         let (market_url, mut shop) = (tap(port, traffic.clone()), world.home(SHOP, "vendor"));
-        let (clock, environment) = Clock::beside(&shop.home).expect("libfaketime is installed");
+        let (clock, environment) = Clock::beside(&shop.home);
         let serve = ["market", "serve", "--json", "--url", &market_url, "--listen", &format!("127.0.0.1:{port}")];
         let mut market = Running::start(world.nowhere("market").command(&serve).envs(environment.clone()));
         market.next_json();
@@ -99,7 +97,6 @@ impl Counter {
     /// Starts the browser of her phone, which keeps its storage.
     fn phone(&self, habits: u8) -> Browser {
         let browser = Browser::start_with(self.world.place(), Habits::of(NARROW | habits), Some(&self.profile()));
-        let browser = browser.expect("Chromium is installed");
         if browser.habits.french {
             browser.devtools("Emulation.setUserAgentOverride", json!({ "userAgent": "", "acceptLanguage": "fr-FR" }));
         }
@@ -223,7 +220,7 @@ fn look_at_all_screens(phone: &Browser) {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
     for language in [0, FRENCH] {
         let mut counter = Counter::new();
@@ -271,7 +268,7 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     let mut counter = Counter::new();
     let phone = counter.phone(0);
@@ -288,7 +285,7 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
     let (phone, picture) = (counter.phone(0), counter.world.place().join("code.png"));

@@ -4,7 +4,7 @@
 
 use std::{fs, net::TcpListener};
 
-use allod_tests::process::{Engine, Node, Outcome, Paired, World, control::request, namespace::Network, pair, until};
+use allod_harness::{Engine, Node, Outcome, Paired, World, control::request, namespace::Network, pair, until};
 use serde_json::{Value, json};
 
 const CITY: &str = "contact/me/city";
@@ -48,7 +48,7 @@ fn finding(node: &Node, id: &str) -> Option<Value> {
 
 #[test]
 fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() {
-    let Some(network) = Network::new(3) else { return };
+    let network = Network::new(3);
     let (router, outer) = (1, network.address(1));
     network.on(2, "ip addr flush dev eth0; ip addr add 192.168.50.2/24 dev eth0");
     network.on(router, "ip addr add 192.168.50.1/24 dev eth0; echo 1 > /proc/sys/net/ipv4/ip_forward");
@@ -111,7 +111,7 @@ fn a_shop_whose_port_is_taken_neither_takes_nor_proposes_another() {
 
 #[test]
 fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
-    let Some(network) = Network::new(2) else { return };
+    let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let (alice, mut shop) = (person(&world, &network, 0).started(), vendor(&world, &network, 1));
     let settings = shop.home.join("config.toml");
@@ -132,7 +132,7 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
 
 #[test]
 fn a_shop_with_a_name_is_found_after_it_moved() {
-    let Some(network) = Network::new(3) else { return };
+    let network = Network::new(3);
     let world = World::new(Engine::Sled);
     let hosts = world.place().join("hosts");
     let name_leads_to = |host| fs::write(&hosts, format!("{} shop.example\n", network.address(host))).unwrap();
@@ -155,7 +155,7 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
 
 #[test]
 fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
-    let Some(network) = Network::new(2) else { return };
+    let network = Network::new(2);
     network.on(0, "ip addr flush dev eth0 scope global; ip addr add 2001:db8::a/64 dev eth0 nodad");
     // The default route puts IPv4 first among the shop's addresses.
     network.on(1, "ip addr add 2001:db8::b/64 dev eth0 nodad; ip route add default dev eth0");
@@ -197,7 +197,7 @@ fn an_invitation_is_accepted_inside_a_mail_a_sentence_and_a_link() {
 /// Checks that a revocation leaves once the network is back, although the person listens only on loopback. `outage` and
 /// `end` are shell lines, in which `NET` is the first three numbers of her address.
 fn a_revocation_waits_through(outage: &str, end: &str) {
-    let Some(network) = Network::new(2) else { return };
+    let network = Network::new(2);
     let net = network.address(0).rsplit_once('.').unwrap().0.to_owned();
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop) = (person(&world, &network, 0), vendor(&world, &network, 1));

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, eventually, http::Http, until};
+use allod_harness::{Engine, Node, World, eventually, http::Http, until};
 use serde_json::Value;
 
 use crate::register::{BANK, put};
@@ -120,9 +120,7 @@ with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
     for day in range(10, 28):
         rows = ''.join(f'2024-01-{day};x;-{row % 7 + 1},50\\n' for row in range(1_500))
         all.writestr(f'{day}.csv', 'Date;Label;Amount\\n' + rows)";
-    if !allod_tests::process::has_tool("python3") {
-        return;
-    }
+    allod_harness::require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
     let (ana, packed) = (collecting(&world), world.place().join("packed"));
     assert!(std::process::Command::new("python3").args(["-c", PACK]).arg(&packed).status().unwrap().success());

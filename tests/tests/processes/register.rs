@@ -11,7 +11,7 @@ use std::{
     path::Path,
 };
 
-use allod_tests::process::{Engine, Node, World, http::Http, pair, root, until};
+use allod_harness::{Engine, Node, World, http::Http, pair, root, until};
 use serde_json::{Value, json};
 
 pub const BANK: &str = "Date;Libellé;Montant\n2024-01-15;PRLV SEPA ONDELLE;-26,99\n2024-02-15;PRLV SEPA ONDELLE MOBILE;-26,99\n\
@@ -145,9 +145,15 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
         let company = ana.does(&format!("companies {line}"));
         assert_eq!(json!([company["email"], company["address"], company["guessed"]]), expected, "{line}");
     }
-    let Ok(real) = fs::read_to_string(root().join("../shared/data/offline-data.json")) else {
-        return eprintln!("skipped: the real list is not at ../shared/data/offline-data.json");
-    };
+}
+
+#[test]
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_have_a_public_list_that_is_read() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let real =
+        fs::read_to_string(root().join("../shared/data/offline-data.json")).expect("this test needs ../shared/data");
     assert!(ana.does(&format!("companies update --from {}", serve(real)))["companies"].as_u64() > Some(3_000));
     assert_eq!(ana.does("companies add Netflix")["legal_name"], "Netflix International B.V.");
 }

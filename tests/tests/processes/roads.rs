@@ -2,11 +2,10 @@
 
 use std::{fs, thread, time::Duration};
 
-use allod_tests::process::{
-    Engine, Node, Outcome, Paired, Running, World, control::request, eventually, namespace::Network, pair, until,
+use allod_harness::{
+    Engine, Node, Outcome, Paired, Running, World, alice_and_shop, control::request, eventually, namespace::Network,
+    pair, until,
 };
-
-use crate::lending::alice_and_shop;
 
 /// Waits until these two are connected.
 fn until_online(node: &Node, peer: &str) {
@@ -70,7 +69,7 @@ fn only_a_hint_carries(alice: &Node, carrier: &Node, shop: &Node, lonely: &Node,
 
 #[test]
 fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
-    let Some(network) = Network::new(4) else { return };
+    let network = Network::new(4);
     let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize| {
         let mut node = world.home(name, kind);
@@ -156,7 +155,7 @@ fn both_transports_carry_all_of_it() {
         let (alice, shop) = (node("alice", "person"), node("shop", "vendor"));
         alice.does("set contact/me/city=Paris");
         let names = pair(&alice, &shop);
-        let grant = crate::lending::lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
+        let grant = allod_harness::lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
         shop.awaits("contact/me/city", &names.inviter, "Paris");
         alice.does(&format!("revoke {grant}"));
         shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
@@ -185,7 +184,7 @@ fn a_port_that_another_node_has_is_refused() {
 
 #[test]
 fn a_person_is_called_by_others_once_she_says_so() {
-    let Some(network) = Network::new(3) else { return };
+    let network = Network::new(3);
     let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize, listen: Vec<String>| {
         let mut node = world.home(name, kind);

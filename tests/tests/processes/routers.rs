@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use allod_tests::process::{Outcome, binary, has_tool, root};
+use allod_harness::{Outcome, binary, require_tools, root};
 
 fn holds(story: &str) {
     holds_in("reach.py", story);
@@ -15,13 +15,8 @@ pub fn holds_in(file: &str, story: &str) {
 
 /// The same, with these variables in its environment.
 pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
-    if !["unshare", "ip", "nft", "openssl", "python3"].into_iter().all(has_tool) {
-        return;
-    }
-    if Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit != 0 {
-        println!("skipped: network namespaces need root");
-        return;
-    }
+    require_tools(&["unshare", "ip", "nft", "openssl", "python3"]);
+    assert_eq!(Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit, 0, "network namespaces need root");
     let mut lab = Command::new("python3");
     lab.envs(environment.iter().copied());
     let ended = lab.arg("-B").arg(root().join("tests/lab").join(file)).arg(story).env("ALLOD_BIN", binary()).output();
@@ -70,11 +65,8 @@ fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() 
 }
 
 fn holds_with_miniupnpd(story: &str) {
-    if std::path::Path::new("/usr/sbin/miniupnpd").exists() {
-        holds_in("outside.py", story);
-    } else {
-        println!("skipped: miniupnpd is not installed");
-    }
+    assert!(std::path::Path::new("/usr/sbin/miniupnpd").exists(), "this test needs miniupnpd");
+    holds_in("outside.py", story);
 }
 
 #[test]

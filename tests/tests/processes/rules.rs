@@ -1,6 +1,6 @@
 //! Tests of rules, flags, unusual use and breaches, on the page and in the terminal.
 
-use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, http::Http, pair, require_tools, until};
 
 fn lent(ana: &Node, shop: &Node) {
     pair(shop, ana);
@@ -89,9 +89,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
 
 #[test]
 fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
-    if !has_tool("faketime") {
-        return;
-    }
+    require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
     let (mut ana, mut shop) = (world.home("ana", "person"), world.home("shop", "vendor"));
     let start = |node: &mut Node, day: &str| {

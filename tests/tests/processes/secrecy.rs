@@ -2,9 +2,7 @@
 
 use std::{fs, path::Path};
 
-use allod_tests::process::{Engine, Node, World, canary, pair, root, until};
-
-use crate::lending::lent;
+use allod_harness::{Engine, Node, World, canary, lent, on_both_engines, pair, root, until};
 
 on_both_engines![no_canary_is_in_a_home_a_log_or_a_process, what_was_removed_or_taken_back_is_in_no_file];
 

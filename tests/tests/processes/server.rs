@@ -2,11 +2,12 @@
 
 use std::{fs, path::Path, process::Command};
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Running, World,
     control::TIMEOUT,
-    eventually, has_tool,
+    eventually,
     http::Client,
+    require_tools,
     terminal::{in_shell, shell},
     until,
 };
@@ -70,9 +71,7 @@ fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
 
 #[test]
 fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_changes_nothing() {
-    if !has_tool("openssl") || !has_tool("curl") {
-        return;
-    }
+    require_tools(&["openssl", "curl"]);
     let world = World::new(Engine::Sled);
     let (mut shop, folder) = (world.home("shop", "vendor"), world.place());
     let (gateway, staff) = (folder.join("gateway.pem"), shop.home.join("staff.pem"));
@@ -106,9 +105,7 @@ fn a_market_answers_probes_speaks_tls_and_renews_its_certificate() {
     market.signal("TERM");
     assert_eq!(market.end().0, 0);
 
-    if !has_tool("openssl") || !has_tool("curl") {
-        return;
-    }
+    require_tools(&["openssl", "curl"]);
     let file = folder.join("market.pem");
     make(folder, "old");
     join(folder, &["old.crt", "old.key"], &file);
@@ -122,7 +119,7 @@ fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_clos
     let world = World::new(Engine::Sled);
     let shop = world.home("shop", "vendor");
     let run = in_shell(&shop, "run --listen /ip4/127.0.0.1/tcp/0");
-    let Some(mut terminal) = shell(&format!("exec env --default-signal=HUP {run}")) else { return };
+    let mut terminal = shell(&format!("exec env --default-signal=HUP {run}"));
     terminal.line_with("/ip4/127.0.0.1/tcp/");
     let lock = shop.home.join("lock");
     let process = eventually("its number", 30, || fs::read_to_string(&lock).ok());

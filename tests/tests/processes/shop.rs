@@ -1,6 +1,6 @@
 //! Tests with real nodes of a company's table of customers, its Today and its downloads.
 
-use allod_tests::process::{Engine, Node, World, control::request, http::Http, until};
+use allod_harness::{Engine, Node, World, control::request, http::Http, until};
 use serde_json::{Value, json};
 
 use super::answering::asks;

@@ -1,6 +1,6 @@
 //! A test that the commands of one shard's node reach the customers of all, or say whom they leave out.
 
-use allod_tests::process::{Company, Engine, Member, Node, World, postgres::Postgres, until};
+use allod_harness::{Company, Engine, Member, Node, World, postgres::Postgres, until};
 use serde_json::{Value, json};
 
 use super::{answering::asks, shop::customer};
@@ -36,7 +36,7 @@ fn one_by_one(node: &Node, command: &str) -> Value {
 
 #[test]
 fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let ([shop, mut second], [ana, ben, cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
     assert_eq!(names(&one_by_one(&shop, "customers")), ["Cleo", "Ana", "Ben"]);

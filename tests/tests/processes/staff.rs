@@ -8,11 +8,11 @@ use std::{
     process::Command,
 };
 
-use allod_page::{Computer, framework::Features};
-use allod_tests::process::{
-    Company, Engine, Node, World, control::Response, has_tool, http::Http, namespace::Network, postgres::Postgres,
+use allod_harness::{
+    Company, Engine, Node, World, control::Response, http::Http, namespace::Network, postgres::Postgres, require_tools,
     until,
 };
+use allod_page::{Computer, framework::Features};
 use serde_json::{Value, json};
 
 use super::{answering::asks, shop::customer, shop_shards::two_shards};
@@ -233,7 +233,8 @@ fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() 
 
 #[test]
 fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
-    let Some(network) = Network::new(2).filter(|_| has_tool("curl")) else { return };
+    require_tools(&["curl"]);
+    let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let mut shop = world.home("shop", "vendor");
     (shop.inside, shop.listen) = (network.inside(0), vec!["/ip4/127.0.0.1/tcp/0".to_owned()]);
@@ -270,7 +271,7 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
 
 #[test]
 fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let ([shop, second], [_ana, ben, _cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
     let (his, (stranger, _)) = (id_of(&second, "Ben"), Tablet::at(&shop));

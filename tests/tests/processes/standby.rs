@@ -2,7 +2,7 @@
 
 use std::net::{TcpListener, TcpStream};
 
-use allod_tests::process::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
+use allod_harness::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
 use serde_json::Value;
 
 use crate::page::{Door, status};
@@ -62,7 +62,7 @@ fn refused_run(node: &Node, more: &[&str]) -> (i32, String) {
 
 #[test]
 fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = company.first("shop");
@@ -103,7 +103,7 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
 
 #[test]
 fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = company.first("shop");
@@ -138,7 +138,7 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
 
 #[test]
 fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let is_released = || database.sql("SELECT writer IS NULL FROM allod_store.shard") == "t";
@@ -163,7 +163,7 @@ fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
 
 #[test]
 fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_one() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = company.first("shop");
@@ -204,7 +204,7 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
 
 #[test]
 fn a_database_that_went_back_stops_the_writer_and_the_standby_and_lets_neither_start() {
-    let Some(database) = Postgres::start() else { return };
+    let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = company.first("shop");

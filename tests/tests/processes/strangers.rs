@@ -2,7 +2,7 @@
 
 use std::{fs, os::unix::fs::PermissionsExt as _};
 
-use allod_tests::process::{Engine, Node, Running, World, pair, root, terminal::at_terminal, until};
+use allod_harness::{Engine, Node, Running, World, on_both_engines, pair, root, terminal::at_terminal, until};
 
 on_both_engines![a_pairing_survives_a_restart_of_both];
 
@@ -115,12 +115,12 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
 fn two_people_compare_the_words_at_their_terminals() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let Some(mut inviting) = at_terminal(&alice, "invite") else { return };
+    let mut inviting = at_terminal(&alice, "invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
     let text = inviting.line_with("ALLOD:");
     let text = text.trim().trim_start_matches(|letter: char| letter != 'A').to_owned();
-    let mut accepting = at_terminal(&shop, "accept").expect("there was one");
+    let mut accepting = at_terminal(&shop, "accept");
     accepting.prompt("Invitation");
     accepting.type_in(&format!("{text}\n"));
     let (theirs, ours) = (accepting.line_with("1 "), inviting.line_with("  1 "));
@@ -144,7 +144,7 @@ fn two_people_compare_the_words_at_their_terminals() {
 fn one_who_says_that_the_words_differ_ends_it_for_both() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let Some(mut inviting) = at_terminal(&alice, "invite") else { return };
+    let mut inviting = at_terminal(&alice, "invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
     let text = inviting.line_with("ALLOD:");
@@ -164,7 +164,7 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (mut waiting, text) = invitation(&alice, "");
-    let Some(mut accepting) = at_terminal(&shop, &format!("accept {text}")) else { return };
+    let mut accepting = at_terminal(&shop, &format!("accept {text}"));
     accepting.prompt("[y/N]");
     // What the terminal makes of Ctrl-C.
     accepting.type_in("\u{3}");

@@ -1,6 +1,6 @@
 //! Tests of ambiguous bank tables: questions at a terminal, and maps that are remembered, corrected and forgotten.
 
-use allod_tests::process::{Engine, Node, World, terminal::at_terminal, until};
+use allod_harness::{Engine, Node, World, terminal::at_terminal, until};
 use serde_json::Value;
 
 use crate::register::put;
@@ -19,13 +19,13 @@ pub fn amounts(node: &Node) -> String {
 }
 
 /// Types each answer when its question stands on the screen, and returns the exit code.
-fn talk(node: &Node, line: &str, answers: &[(&str, &str)]) -> Option<i32> {
-    let mut terminal = at_terminal(node, line)?;
+fn talk(node: &Node, line: &str, answers: &[(&str, &str)]) -> i32 {
+    let mut terminal = at_terminal(node, line);
     for (question, answer) in answers {
         terminal.prompt(question);
         terminal.type_in(&format!("{answer}\n"));
     }
-    Some(terminal.end().0)
+    terminal.end().0
 }
 
 #[test]
@@ -53,20 +53,20 @@ fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
     let world = World::new(Engine::Sled);
     let (ana, card) = (world.person("ana"), put(&world, "card.csv", CARD));
     let (signs, line) = ("Which amounts did you pay?", format!("import {card}"));
-    let Some(exit) = talk(&ana, &line, &[(signs, "1"), ("you received 12.40", "")]) else { return };
+    let exit = talk(&ana, &line, &[(signs, "1"), ("you received 12.40", "")]);
     assert_eq!((exit, amounts(&ana).as_str()), (5, ""), "Enter alone confirms nothing");
-    assert_eq!(talk(&ana, &line, &[(signs, "1"), ("n for no:", "y")]), Some(0));
+    assert_eq!(talk(&ana, &line, &[(signs, "1"), ("n for no:", "y")]), 0);
     assert_eq!(amounts(&ana), "12.4 31 44.1 -300");
 
     let keep = ("Type its number", "");
     let replace = ("Replace them with the values in this file?", "y");
     let corrected = [("n for no:", "c"), keep, keep, keep, keep, keep, (signs, "2"), ("you paid 12.40", "y"), replace];
-    assert_eq!(talk(&ana, &format!("{line} --ask"), &corrected), Some(0));
+    assert_eq!(talk(&ana, &format!("{line} --ask"), &corrected), 0);
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300", "the same four records");
 
     let bare = format!("import {}", put(&world, "bare.csv", &BARE.replace("03/", "05/")));
     let answers = [("What does the file contain?", "1"), keep, keep, keep, keep, ("Payroll, you received 900.00", "y")];
-    assert_eq!(talk(&ana, &bare, &answers), Some(0));
+    assert_eq!(talk(&ana, &bare, &answers), 0);
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300 900 -60 -25");
 }
 

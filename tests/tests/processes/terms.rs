@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use allod_tests::process::{Engine, Node, Outcome, World, has_tool, http::Http, pair, root, until};
+use allod_harness::{Engine, Node, Outcome, World, http::Http, pair, require_tools, root, until};
 use serde_json::Value;
 
 fn paired(world: &World) -> (Node, Node) {
@@ -52,9 +52,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
         "{data}"
     );
     assert!(alice.types(&format!("receipt {}", lend("built-in"))).said().contains("no one can tell who signed"));
-    if !has_tool("python3") {
-        return;
-    }
+    require_tools(&["python3"]);
     let check =
         |data: &str| Outcome::of(Command::new("python3").arg(root().join("tests/vectors/receipt.py")), data.as_bytes());
     assert!(check(&data).good().said().contains("shop.localhost signed"));

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, eventually, pair, until};
+use allod_harness::{Engine, Node, World, eventually, pair, until};
 use jiff::{Span, civil::Date};
 
 use crate::{
@@ -85,7 +85,7 @@ fn on(node: &mut Node, day: &str) -> Today {
 #[test]
 fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     let world = World::new(Engine::Sled);
-    let Some(mut ana) = household(&world) else { return };
+    let mut ana = household(&world);
     let [water, _, _] =
         [("Belvoir", "64.20", "2031-01-12"), ("Perrin", "211.88", "2031-01-12"), ("Tilleul", "15.00", "2031-02-20")]
             .map(|(seller, total, due)| {

@@ -1,6 +1,6 @@
 //! Tests that the page takes dates, numbers and labels as people type them.
 
-use allod_tests::process::{Engine, World, pair, until};
+use allod_harness::{Engine, World, pair, until};
 
 use crate::insights::{enter, read};
 

@@ -6,14 +6,12 @@ use std::{
     process::{Child, Command, Stdio},
 };
 
-use allod_tests::process::{
-    Engine, Node, Outcome, World,
+use allod_harness::{
+    Engine, Node, Outcome, World, alice_and_shop,
     outcome::wait,
     terminal::{in_shell, shell},
     until,
 };
-
-use crate::lending::alice_and_shop;
 
 const LEND: &str = "grant shop contact/me/city --purpose care --yes";
 
@@ -109,10 +107,9 @@ fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
         (inviting, format!("accept {invitation}"))
     };
     let (mut inviting, accept) = invited();
-    if let Some(mut terminal) = shell(&format!("{} | true", in_shell(&alice, &accept))) {
-        terminal.line_with("Allod didn’t ask you");
-        assert_ne!(inviting.end().0, 0);
-    }
+    let mut terminal = shell(&format!("{} | true", in_shell(&alice, &accept)));
+    terminal.line_with("Allod didn’t ask you");
+    assert_ne!(inviting.end().0, 0);
     let (mut inviting, accept) = invited();
     assert_eq!(exit(&alice, &format!("{accept} --yes"), unread()), 0);
     assert_eq!(inviting.end().0, 0);

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, World, until};
+use allod_harness::{Engine, World, until};
 
 use crate::{
     backup::restored,

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, has_tool};
+use allod_harness::{Engine, Node, World, require_tools};
 use jiff::{SignedDuration, Timestamp, fmt::rfc2822::DateTimePrinter};
 
 use crate::{
@@ -40,7 +40,8 @@ fn bring(world: &World, node: &Node, mails: &[String]) {
 #[test]
 fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     let world = World::new(Engine::Sled);
-    let Some(web) = web(&world).filter(|_| has_tool("faketime")) else { return };
+    require_tools(&["faketime"]);
+    let web = web(&world);
     let mut ana = home(&world, &web, "ana", "person").started();
     let belvoir = |day| newsletter("Belvoir", "https://shop.example/leave?id=7", BOTH, day);
     let others = [

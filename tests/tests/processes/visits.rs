@@ -1,12 +1,10 @@
 //! A real shop with more customers online than it has sessions.
 
+use allod_harness::binary;
 use allod_protocol::model::limits::SESSIONS_MAX;
-use allod_tests::{
-    bench::{
-        customers::{AT_ONCE, fill, shop::Shop},
-        node::Dir,
-    },
-    process::binary,
+use allod_tests::bench::{
+    customers::{AT_ONCE, fill, shop::Shop},
+    node::Dir,
 };
 
 #[test]

@@ -11,8 +11,7 @@ mod planted;
 mod shell;
 pub mod site;
 mod systems;
-mod test;
-mod timed;
+mod tiers;
 mod trial;
 mod web;
 
@@ -23,22 +22,18 @@ use crate::shell::Done;
 const HELP: &str = "\
 Usage: cargo xtask TASK
 
-  test              Runs the tests, and ends with each suite's times and with what it had to skip.
-                    If CI is set, a test that lacks a tool or a permission fails the run.
-  shipped           Builds the optimised program, and runs the tests that need it.
-  lint              Checks the format, the width of lines, the dependencies (with cargo-deny) and clippy's lints.
-  systems           Checks node/platform for Windows and macOS, and the portable crates for WebAssembly.
+  ci                Runs the tests that CI adds to `cargo test`. `.ci/tools` installs what they need.
+  full [GROUP…]     Runs all other tests, or these groups of them. `.ci/tools full` installs what they need.
+  list ci|GROUP     Prints the tests that CI adds, or those of a group.
+  lint              Checks the format, the width of lines, the dependencies, and clippy's lints, also for WebAssembly.
   phone             Serves the phone's app, a market and an invented shop on this computer, and prints the link.
-  test-phone        Builds the phone's app unoptimised, and runs its stories in Chromium.
   web               Builds the phone's app as static files with checksums, in target/web.
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   pictures          Renews the pictures of the guide and the README. It needs the tools of the browser and mail tests.
   package [PROGRAM] Makes a .deb, a .tar.gz and their checksums in target/package. Without PROGRAM, it builds one.
   release           Makes those, the same for arm64, and the installer for Windows. It installs their tools.
-  image [PROGRAM]   Makes a container image in target/image. Without PROGRAM, it builds one.
-
-The parts of `long`:";
+  image [PROGRAM]   Makes a container image in target/image. Without PROGRAM, it builds one.";
 
 /// Runs the task that these words name.
 ///
@@ -49,16 +44,14 @@ pub fn run(words: &[&str]) -> Done {
     env::set_current_dir(shell::root())?;
     match words {
         [] | ["help"] | [.., "--help" | "-h"] => {
-            println!("{HELP}");
-            long::PARTS.iter().for_each(|part| println!("  {:<18}{}", part.name, part.about));
+            print_help();
             Ok(())
         }
-        ["test"] => test::run(),
-        ["shipped"] => test::shipped(),
+        ["ci"] => tiers::ci(),
+        ["full", groups @ ..] => tiers::full(groups),
+        ["list", name] => tiers::list(name),
         ["lint"] => lint::run(),
-        ["systems"] => systems::check(),
         ["phone"] => trial::run(),
-        ["test-phone"] => web::test(),
         ["web"] => web::publish(),
         ["planted", words @ ..] => planted::run(words),
         ["long", parts @ ..] => long::run(parts),
@@ -69,6 +62,21 @@ pub fn run(words: &[&str]) -> Done {
         ["image", program] => make_image(&begun_in.join(program)),
         ["release"] => systems::release(),
         _ => Err(format!("There is no task \"{}\".\ntry: cargo xtask --help", words.join(" ")).into()),
+    }
+}
+
+fn print_help() {
+    println!("{HELP}");
+    for (heading, groups) in [("The groups of `full`", tiers::FULL), ("Only when named", tiers::ON_REQUEST)] {
+        println!("\n{heading}:");
+        for group in groups {
+            println!("  {:<18}{}", group.name, group.about);
+        }
+    }
+
+    println!("\nThe parts of `long`:");
+    for part in &long::PARTS {
+        println!("  {:<18}{}", part.name, part.about);
     }
 }
 

@@ -2,7 +2,10 @@
 
 use std::{fs, ops::Range, path::Path};
 
-use crate::shell::{self, Done, cargo, root};
+use crate::{
+    shell::{self, Done, cargo, root},
+    systems,
+};
 
 /// rustfmt keeps code this narrow, but it leaves comments, strings and macros alone.
 const COLUMNS_MAX: usize = 120;
@@ -17,7 +20,8 @@ pub fn run() -> Done {
     }
     shell::run(&mut cargo("deny --log-level error check bans licenses sources"))?;
     // The feature adds the fuzzers' programs, which nothing else compiles.
-    shell::run(&mut cargo("clippy --quiet --workspace --all-targets --features allod-fuzz/libfuzzer -- -D warnings"))
+    shell::run(&mut cargo("clippy --quiet --workspace --all-targets --features allod-fuzz/libfuzzer -- -D warnings"))?;
+    systems::lint_portable()
 }
 
 fn check_width() -> Done {

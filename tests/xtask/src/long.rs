@@ -9,7 +9,7 @@ use std::{
 use crate::{
     models, planted,
     shell::{self, Done, build_shipped, built, cargo, command, root},
-    systems, web,
+    systems, tiers, web,
 };
 
 /// One check that can be run by itself.
@@ -24,12 +24,8 @@ pub static PARTS: [Part; 14] = [
     Part { name: "older", about: "Runs the story with the kept binary on either side.", run: older },
     Part { name: "update", about: "Updates a company with standbys and a mirror, node by node.", run: update },
     Part { name: "properties", about: "Tries 20,000 new cases of each property.", run: properties },
-    Part { name: "browser", about: "Runs the long forms of the browser tests.", run: browser },
-    Part {
-        name: "phone",
-        about: "Tries the shipped app in Chromium and WebKitGTK, and builds it twice.",
-        run: web::long,
-    },
+    Part { name: "browser", about: "Runs the long forms of the browser tests.", run: tiers::long_forms },
+    Part { name: "phone", about: "Runs all the phone's stories on the shipped app, and builds it twice.", run: phone },
     Part { name: "windows", about: "Installs the MSI under Wine, and does the whole job.", run: systems::windows },
     Part { name: "arm", about: "Does the whole job with the arm64 package under qemu.", run: systems::arm },
     Part { name: "macos", about: "Checks that the workspace compiles for macOS.", run: systems::macos },
@@ -97,8 +93,9 @@ fn properties() -> Done {
     shell::run(cargo(line).envs(settings))
 }
 
-fn browser() -> Done {
-    shell::run(cargo("test --workspace --test processes -- --ignored browser::").env("ALLOD_BIN", build_shipped()?))
+fn phone() -> Done {
+    tiers::run_with_app("binary(processes) & test(/^phone::/)", web::Build::Shipped)?;
+    web::check_reproducible()
 }
 
 fn lives() -> Done {

@@ -32,16 +32,6 @@ allod-node.workspace = true
 allod-tests.path = "../tests"
 "#;
 
-/// Most bugs are planted in the engine, and one test is too short to repay its optimisation.
-const SETTINGS: &str = r#"
-[profile.dev]
-incremental = true
-
-[profile.dev.package.allod-protocol]
-opt-level = 0
-codegen-units = 256
-"#;
-
 /// How a test ended.
 enum Verdict {
     Passed,
@@ -110,8 +100,6 @@ impl Scratch {
                 fs::remove_file(file)?;
             }
         }
-        let settings = scratch.tree.join(".cargo/config.toml");
-        fs::write(&settings, fs::read_to_string(&settings)? + SETTINGS)?;
         let manifest = fs::read_to_string(scratch.tree.join("Cargo.toml"))?;
         fs::write(scratch.tree.join("Cargo.toml"), manifest.replacen("members = [", "members = [\"everything\",", 1))?;
         fs::create_dir_all(scratch.tree.join("everything/src"))?;
@@ -130,7 +118,7 @@ impl Scratch {
         Ok(fs::write(copy, bytes)?)
     }
 
-    /// Builds and runs one test. It is an error if it does not build, does not exist or lacks a tool.
+    /// Builds and runs one test. It is an error if it does not build or does not exist.
     fn test(&self, program: &str, test: &str) -> Done<Verdict> {
         if program.contains("allod-tests") {
             self.build("build")?;
@@ -139,7 +127,7 @@ impl Scratch {
         self.build(&format!("{selection} --no-run"))?;
         let mut run = command("timeout", &TEST_WITHIN_SECONDS.to_string());
         run.arg(shell::cargo("").get_program()).args(selection.split_whitespace());
-        let ran = self.inside(&mut run).args(["--", "--show-output", test]).output()?;
+        let ran = self.inside(&mut run).args(["--", "--include-ignored", test]).output()?;
         let printed = String::from_utf8_lossy(&ran.stdout);
         if ran.status.code() == Some(TIMED_OUT) {
             return Ok(Verdict::Failed("the test does not end".to_owned()));
@@ -149,11 +137,10 @@ impl Scratch {
             let failed = Vec::from_iter(failed).join(", ");
             return Ok(Verdict::Failed(if failed.is_empty() { "the test crashed".to_owned() } else { failed }));
         }
-        match printed.lines().find(|line| line.starts_with("skipped: ")) {
-            Some(skipped) => Err(format!("{test} was {skipped}").into()),
-            None if printed.contains(" ... ok") => Ok(Verdict::Passed),
-            None => Err(format!("{program} has no test {test}").into()),
+        if !printed.contains(" ... ok") {
+            return Err(format!("{program} has no test {test}").into());
         }
+        Ok(Verdict::Passed)
     }
 
     fn build(&self, line: &str) -> Done {

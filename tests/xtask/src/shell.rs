@@ -36,6 +36,7 @@ pub fn build_shipped() -> Done<PathBuf> {
 /// A command whose arguments are the words of `line`.
 ///
 /// It lacks the variables that cargo set for this program. Some build scripts watch those, and would run again.
+/// It also finds the programs that `.ci/tools` has installed.
 pub fn command(program: impl AsRef<OsStr>, line: &str) -> Command {
     const OURS: [&str; 2] = ["CARGO_MANIFEST_", "CARGO_PKG_"];
     let mut command = Command::new(program);
@@ -43,6 +44,11 @@ pub fn command(program: impl AsRef<OsStr>, line: &str) -> Command {
         if OURS.iter().any(|ours| name.to_string_lossy().starts_with(ours)) {
             command.env_remove(name);
         }
+    }
+    let inherited = env::var_os("PATH").unwrap_or_default();
+    let with_tools = env::split_paths(&inherited).chain([target().join("tools/bin")]);
+    if let Ok(path) = env::join_paths(with_tools) {
+        command.env("PATH", path);
     }
     command.args(line.split_whitespace());
     command

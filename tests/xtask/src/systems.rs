@@ -67,12 +67,18 @@ impl Tools {
     }
 }
 
-/// The short check: `node/platform` for Windows and macOS, and the portable crates for WebAssembly.
-pub fn check() -> Done {
+/// Runs clippy on `node/platform` for Windows and macOS.
+pub fn lint_platform() -> Done {
     let tools = Tools::of("")?;
     for target in [WINDOWS, MACOS] {
         tools.cargo("clippy", target, "--quiet -p allod-platform --all-targets -- -D warnings")?;
     }
+    Ok(())
+}
+
+/// Checks the dependencies of the portable crates for WebAssembly, and runs clippy on them.
+pub fn lint_portable() -> Done {
+    let tools = Tools::for_web()?;
     let packages = PORTABLE.map(|name| format!("-p allod-{name}")).join(" ");
     let tree =
         output(&mut tools.command("cargo", &format!("tree --locked --target {WASM} --edges normal {packages}")))?;

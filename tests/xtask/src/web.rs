@@ -1,11 +1,10 @@
-//! Builds the phone's app as static files, and runs its tests.
+//! Builds the phone's app as static files.
 //!
 //! All but four files lie in a folder that is named by their checksums. So a browser never mixes two versions.
 
 use std::{
     env, fs,
     path::{Path, PathBuf},
-    process::Command,
 };
 
 use crate::{
@@ -144,18 +143,10 @@ pub fn publish() -> Done {
     Ok(())
 }
 
-/// `test-phone`: the app's stories in Chromium.
-pub fn test() -> Done {
-    let app = build(Build::Quick)?;
-    shell::run(&mut cargo("build"))?;
-    shell::run(&mut stories(&app, "--skip phone::long::"))
-}
-
-/// The long form, on the files that are shipped: all stories, WebKitGTK, the size, and a second build from nothing.
-pub fn long() -> Done {
-    shell::run(&mut cargo("build"))?;
-    let (out, again) = (build(Build::Shipped)?, shell::target().join("web-again"));
-    shell::run(stories(&out, "--nocapture").env("RUST_TEST_THREADS", "1"))?;
+/// Builds the shipped app a second time from nothing, which must give the same files.
+pub fn check_reproducible() -> Done {
+    let out = build(Build::Shipped)?;
+    let again = shell::target().join("web-again");
     shell::empty_folder(&again)?;
     let second = fs::read(build_in(Build::Shipped, &again)?.join("SHA256SUMS"))?;
     if second != fs::read(out.join("SHA256SUMS"))? {
@@ -163,12 +154,6 @@ pub fn long() -> Done {
     }
     println!("A second build from nothing gave the same files.");
     Ok(fs::remove_dir_all(again)?)
-}
-
-fn stories(app: &Path, options: &str) -> Command {
-    let mut command = cargo(&format!("test --workspace --test processes -- --ignored phone:: {options}"));
-    command.env("ALLOD_APP", app);
-    command
 }
 
 #[cfg(test)]

@@ -87,13 +87,10 @@ const STATEMENTS: [(&str, usize, &str); 33] = [
 struct Samples(PathBuf);
 
 impl Samples {
-    fn found() -> Option<Self> {
+    fn found() -> Self {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/samples");
-        if !folder.is_dir() {
-            println!("skipped: the files of other programs, as ../shared/samples is absent");
-            return None;
-        }
-        Some(Self(folder))
+        assert!(folder.is_dir(), "this test needs ../shared/samples");
+        Self(folder)
     }
 
     fn bytes(&self, name: &str) -> Vec<u8> {
@@ -111,8 +108,9 @@ impl Samples {
 }
 
 #[test]
-fn public_files_hold_what_an_independent_reader_found() {
-    let Some(samples) = Samples::found() else { return };
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_hold_what_an_independent_reader_found() {
+    let samples = Samples::found();
     let expected: Json = serde_json::from_slice(&samples.bytes("expected.json")).unwrap();
     let (mut wrong, mut compared) = (Vec::new(), 0);
     for (name, found) in expected["files"].as_object().unwrap() {
@@ -146,8 +144,9 @@ fn public_files_hold_what_an_independent_reader_found() {
 }
 
 #[test]
-fn public_statements_add_up_and_begin_on_their_day() {
-    let Some(samples) = Samples::found() else { return };
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
+    let samples = Samples::found();
     for (name, count, sum) in STATEMENTS {
         let amounts = rows(&samples.read(name).expect(name), "amount");
         let found = amounts.iter().try_fold(Decimal::new(0, 0), |sum, amount| sum.plus(Decimal::parse(amount)?));
@@ -179,8 +178,9 @@ fn public_statements_add_up_and_begin_on_their_day() {
 }
 
 #[test]
-fn public_files_without_an_expectation_lose_nothing() {
-    let Some(samples) = Samples::found() else { return };
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_without_an_expectation_lose_nothing() {
+    let samples = Samples::found();
     for (name, count) in [
         ("csv/utf8-japanese.csv", 3),
         ("json/github-releases.json", 5),
@@ -199,8 +199,9 @@ fn public_files_without_an_expectation_lose_nothing() {
 }
 
 #[test]
-fn damaged_public_files_are_named_by_line() {
-    let Some(samples) = Samples::found() else { return };
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_that_are_damaged_are_named_by_line() {
+    let samples = Samples::found();
     let skipped = samples.read("csv/broken-malformed.tsv").unwrap().skipped;
     assert!([3, 6].iter().all(|line| skipped.iter().any(|skip| skip.place == Position::Line(*line))), "{skipped:?}");
     let remarks = samples.read("csv/quotes-csv85.csv").unwrap();
@@ -215,8 +216,9 @@ fn damaged_public_files_are_named_by_line() {
 }
 
 #[test]
-fn public_statements_may_be_rewritten_or_cut_off() {
-    let Some(samples) = Samples::found() else { return };
+#[ignore = "it needs ../shared: cargo xtask full samples"]
+fn shared_samples_of_statements_may_be_rewritten_or_cut_off() {
+    let samples = Samples::found();
     // This table is in windows-1250, which the rewriting does not support.
     for (name, ..) in STATEMENTS.into_iter().filter(|(name, ..)| *name != "csv/latin1-semicolon.csv") {
         if name.starts_with("csv/") {

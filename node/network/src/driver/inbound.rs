@@ -282,10 +282,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_new_address_is_told_in_the_order_of_the_ways_that_the_machine_has_with_it() {
-        if Routes::now().lead_nowhere() {
-            println!("not applicable: this machine knows no way to others");
-            return;
-        }
+        assert!(!Routes::now().lead_nowhere(), "this test needs a default route");
         let (sender, _events) = mpsc::channel(8);
         let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         // Simulate the state between two networks.
@@ -297,10 +294,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_way_out_that_came_after_the_addresses_is_noticed_before_a_peer_sends_us_anywhere() {
-        if Routes::now().lead_nowhere() {
-            println!("not applicable: this machine knows no way to others");
-            return;
-        }
+        assert!(!Routes::now().lead_nowhere(), "this test needs a default route");
         let (sender, mut events) = mpsc::channel(8);
         let config = NetworkConfig { listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()], ..NetworkConfig::default() };
         let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();

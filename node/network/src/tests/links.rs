@@ -315,28 +315,22 @@ async fn an_address_that_cannot_be_listened_on_is_named() {
 
 /// QUIC would write the secrets of each connection to the file that the variable names. The test runs in a child
 /// process, since it needs its own environment.
-#[test]
-fn a_node_does_not_start_while_sslkeylogfile_is_set() {
-    const INNER: &str = "tests::links::start_under_sslkeylogfile";
+#[tokio::test]
+async fn a_node_does_not_start_while_sslkeylogfile_is_set() {
+    const NAME: &str = "tests::links::a_node_does_not_start_while_sslkeylogfile_is_set";
+    if allod_platform::isolation::is_alone() {
+        let (sender, _events) = mpsc::channel(8);
+        let listen = vec![QUIC.to_owned()];
+        let result = start(NetworkConfig { listen, ..NetworkConfig::default() }, sender);
+        return assert_eq!(result.map(drop), Err(StartError::SecretsWouldBeLogged));
+    }
+
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join("keys");
-    let status = std::process::Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", INNER, "--ignored"])
-        .env("SSLKEYLOGFILE", &file)
-        .output()
-        .unwrap();
+    let status = allod_platform::isolation::again(NAME).env("SSLKEYLOGFILE", &file).output().unwrap();
     let said = String::from_utf8_lossy(&status.stdout);
     assert!(status.status.success() && said.contains("1 passed"), "{said}");
     assert!(!file.exists());
-}
-
-#[tokio::test]
-#[ignore = "run by the test above, in an environment of its own"]
-async fn start_under_sslkeylogfile() {
-    let (sender, _events) = mpsc::channel(8);
-    let listen = vec![QUIC.to_owned()];
-    let result = start(NetworkConfig { listen, ..NetworkConfig::default() }, sender);
-    assert_eq!(result.map(drop), Err(StartError::SecretsWouldBeLogged));
 }
 
 /// Collects what is logged by this thread.

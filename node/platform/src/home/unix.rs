@@ -126,10 +126,7 @@ mod tests {
         let dir = outside.path().join("allod");
         create_directory(&dir).unwrap();
         let owner = 54_321;
-        if std::os::unix::fs::chown(&dir, Some(owner), None).is_err() {
-            println!("skipped: only root can give a directory away");
-            return;
-        }
+        std::os::unix::fs::chown(&dir, Some(owner), None).expect("only root can give a directory away");
         assert_eq!(
             Home::open(&dir).unwrap_err(),
             HomeError::OfAnother { dir: dir.clone(), owner: User(owner.to_string()) }
@@ -172,6 +169,7 @@ mod tests {
     }
 
     #[test]
+    #[cfg(target_os = "linux")]
     fn a_disk_in_the_place_of_another_is_known_though_their_top_directories_have_the_same_number() {
         let number = |dir: &Path| fs::metadata(dir).map(|found| (found.ino(), found.dev())).ok();
         let disks = ["/proc", "/sys", "/dev", "/dev/shm"].map(Path::new);
@@ -180,10 +178,10 @@ mod tests {
             _ => false,
         };
         let pairs = disks.iter().flat_map(|one| disks.iter().map(move |other| (one, other)));
-        let Some((one, other)) = pairs.into_iter().find(|(one, other)| alike(one, other)) else {
-            println!("not applicable: no two of the system's own disks have the same number");
-            return;
-        };
+        let (one, other) = pairs
+            .into_iter()
+            .find(|(one, other)| alike(one, other))
+            .expect("the top directories of /proc and /sys have the same number");
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         std::os::unix::fs::symlink(one, &dir).unwrap();

@@ -9,7 +9,7 @@ use std::{
 use allod_platform::home;
 use allod_protocol::step::store::StoreFault;
 
-use super::{EngineName, ON_DISK, as_child, assert_no_blobs, child, finish, open, put, tracing_is_possible};
+use super::{EngineName, ON_DISK, as_child, assert_no_blobs, child, finish, open, put};
 use crate::{rollback::Former, shutdown_mark};
 
 const ACKNOWLEDGEMENTS: &str = "acknowledgements";
@@ -83,10 +83,7 @@ fn a_sync_that_began_after_the_last_write_ends_before_each_acknowledgement() {
         }
         return;
     }
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let trace = dir.path().join("trace");
@@ -125,10 +122,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
         drop(store);
         return;
     }
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     for engine in ON_DISK {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().canonicalize().unwrap();
@@ -168,10 +162,7 @@ fn a_file_is_on_the_disk_before_it_takes_its_name_and_the_name_before_it_is_said
         }
         return;
     }
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
     let trace = dir.join("trace");
@@ -202,10 +193,7 @@ fn what_was_taken_away_does_not_come_back_with_a_power_cut() {
         shutdown_mark::remove(&dir).unwrap();
         return;
     }
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
     let trace = dir.join("trace");
@@ -233,10 +221,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
         former.restore();
         return;
     }
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
     let trace = dir.join("trace");
@@ -271,10 +256,7 @@ fn commit_until_failure(dir: &Path, engine: EngineName) {
 
 /// Runs `test` as a child in which system calls fail as `inject` says, and reads back what it acknowledged.
 fn failing(test: &str, inject: &str, expected: &str) {
-    if let Err(reason) = tracing_is_possible() {
-        println!("skipped: no strace here: {reason}");
-        return;
-    }
+    allod_platform::isolation::require_strace();
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let store_dir = dir.path().join("store");

@@ -44,9 +44,9 @@ pub(super) struct Site {
 }
 
 impl Site {
-    /// On the server that all tests share. If PostgreSQL is not installed, it prints that the test is skipped.
-    pub(super) fn new() -> Option<Self> {
-        Server::shared().map(Self::on)
+    /// On the server that all tests share.
+    pub(super) fn new() -> Self {
+        Self::on(Server::shared())
     }
 
     fn on(server: &Server) -> Self {
@@ -130,7 +130,7 @@ fn until(what: &str, mut holds: impl FnMut() -> bool) {
 
 #[test]
 fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let hanging = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let hosts = format!("127.0.0.1:{},127.0.0.1:{}", hanging.local_addr().unwrap().port(), site.port);
     let target = Target::parse(&DatabaseUrl(format!("postgresql://postgres@{hosts}/{}", site.name))).unwrap();
@@ -141,7 +141,7 @@ fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
 fn a_connection_tells_when_its_host_lets_nobody_else_in() {
     use std::net::{TcpListener, TcpStream};
 
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (front, port) = (TcpListener::bind("127.0.0.1:0").unwrap(), site.port);
     let hosts = format!("127.0.0.1:{},127.0.0.1:1", front.local_addr().unwrap().port());
     let serving = front.try_clone().unwrap();

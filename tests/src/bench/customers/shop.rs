@@ -2,6 +2,7 @@
 
 use std::{ops::Range, path::Path, thread};
 
+use allod_harness::free_port;
 use allod_protocol::{
     exchanges::threads,
     operations::view,
@@ -18,7 +19,7 @@ use crate::{
     },
     real::{
         api::Api,
-        process::{Node, free_port, processor_time},
+        process::{Node, processor_time},
     },
 };
 

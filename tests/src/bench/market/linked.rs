@@ -13,15 +13,13 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::market::{Caller, wish};
 use allod_market::Operator;
 use serde_json::Value;
 use tokio::{task::JoinSet, time::sleep};
 
 use super::Place;
-use crate::{
-    bench::{measure, node::Dir},
-    process::market::{Caller, wish},
-};
+use crate::bench::{measure, node::Dir};
 
 const MARKETS: usize = 10;
 const KILLED: [usize; 3] = [2, 3, 7];

@@ -9,15 +9,13 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::market::{Caller, quote, wish};
 use allod_protocol::wire::post::Post;
 use serde_json::Value;
 use tokio::{task::JoinSet, time::interval};
 
 use super::Place;
-use crate::{
-    bench::{machine, measure, node::Dir},
-    process::market::{Caller, quote, wish},
-};
+use crate::bench::{machine, measure, node::Dir};
 
 const WRITERS: u32 = 11;
 const QUOTES: u32 = 10;

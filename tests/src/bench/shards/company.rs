@@ -11,13 +11,13 @@ use std::{
     time::Instant,
 };
 
+use allod_harness::{Gateway, Outcome, Postgres, free_port};
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use allod_store::postgres::{Database, Pace, Secret, Shard, Target};
 
 use crate::{
     bench::node::Dir,
-    process::{Gateway, Outcome, Postgres},
-    real::process::{Node, free_port, processor_time},
+    real::process::{Node, processor_time},
 };
 
 /// It is always the same, so that a database that was kept opens again.
@@ -54,9 +54,12 @@ pub struct Spent {
 }
 
 impl Company {
-    /// `None` if PostgreSQL is not installed.
-    pub fn new(daemon: &Path) -> Option<Self> {
-        let (postgres, dir) = (Postgres::start()?, Dir::new());
+    /// Starts its database.
+    ///
+    /// # Panics
+    /// If PostgreSQL is not installed.
+    pub fn new(daemon: &Path) -> Self {
+        let (postgres, dir) = (Postgres::start(), Dir::new());
         postgres.sql(SETTINGS);
         postgres.stop();
         postgres.resume();
@@ -64,7 +67,7 @@ impl Company {
             fs::write(dir.at(name), text).expect("the directory is ours");
             fs::set_permissions(dir.at(name), fs::Permissions::from_mode(0o600)).expect("the file is ours");
         }
-        Some(Self { postgres, daemon: daemon.to_owned(), dir, homes: Cell::new(0) })
+        Self { postgres, daemon: daemon.to_owned(), dir, homes: Cell::new(0) }
     }
 
     /// The home of a new shard 0. It does not run yet.

@@ -10,6 +10,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::{Gateway, http::Http};
 use serde_json::{Value, json};
 
 use super::{
@@ -22,7 +23,6 @@ use crate::{
         measure::{Seconds, line, verdict},
         mirror,
     },
-    process::{Gateway, http::Http},
     real::api::Api,
 };
 

@@ -6,16 +6,14 @@ use std::{
     time::Duration,
 };
 
+use allod_harness::Gateway;
 use serde_json::{Value, json};
 
 use super::ledger::{Ledger, Loan, Stage};
-use crate::{
-    process::Gateway,
-    real::{
-        api::{Api, items},
-        process::Node,
-        rng::TestRng,
-    },
+use crate::real::{
+    api::{Api, items},
+    process::Node,
+    rng::TestRng,
 };
 
 /// A frozen gateway holds a program up for this long.

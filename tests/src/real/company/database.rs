@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, os::unix::fs::PermissionsExt, process::Command, time::Duration};
 
+use allod_harness::{Postgres, root};
 use serde_json::Value;
 use tempfile::TempDir;
 use tokio::{
@@ -9,8 +10,6 @@ use tokio::{
     time::timeout,
 };
 use tokio_postgres::{Client, NoTls, SimpleQueryMessage};
-
-use crate::process::{Postgres, root};
 
 pub struct Database {
     pub url: String,
@@ -25,7 +24,10 @@ enum Servers {
 
 impl Database {
     pub fn one_server() -> Result<Self, String> {
-        let server = Postgres::start().ok_or("PostgreSQL is not installed")?;
+        if !Postgres::is_installed() {
+            return Err("PostgreSQL is not installed".into());
+        }
+        let server = Postgres::start();
         Ok(Self { url: server.url(), servers: Servers::One(server) })
     }
 

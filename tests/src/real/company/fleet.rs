@@ -6,13 +6,12 @@ use std::{
     time::Duration,
 };
 
+use allod_harness::{Gateway, company::store_files, free_port};
+
 use super::within;
-use crate::{
-    process::{Gateway, company::store_files},
-    real::{
-        kill::{begin, spoke_of_a_panic},
-        process::{Node, free_port, tail},
-    },
+use crate::real::{
+    kill::{begin, spoke_of_a_panic},
+    process::{Node, tail},
 };
 
 pub const SHARDS: usize = 2;

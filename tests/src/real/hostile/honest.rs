@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_harness::memory::resident_bytes;
 use serde_json::json;
 
 use super::{
@@ -19,7 +20,6 @@ use super::{
     },
     PATH, SLOWER_MAX, recovered_within,
 };
-use crate::process::memory::resident_bytes;
 
 /// Generous, since only a node that never answers is a finding.
 const HONEST_DEADLINE: Duration = Duration::from_secs(60);

@@ -5,7 +5,7 @@ use std::{
     io::{Read, Write},
 };
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, Outcome, World, binary,
     control::{connect, request},
     desktop::Desktop,
@@ -128,7 +128,7 @@ fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphr
     let world = World::new(Engine::Sled);
     let ana = ana(&world);
     let (mut before, mut stream) = (page(&ana), connect(&ana));
-    let sees = |page: &mut allod_tests::process::http::Http| page.get("/settings/everything").body.contains("Secret");
+    let sees = |page: &mut allod_harness::http::Http| page.get("/settings/everything").body.contains("Secret");
     assert!(sees(&mut before));
     stream.write_all(b"GET /v1/watch HTTP/1.0\r\n\r\n").unwrap();
     stream.read_exact(&mut [0; 12]).unwrap();

@@ -2,18 +2,17 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World};
+use allod_harness::{Engine, Node, World};
 use serde_json::{Value, json};
 
 use super::{Assistant, NEW, PASSPHRASE, add, ana, proved, typed, with_passphrase};
 
 const REGULAR: &str = "summary/payments/regular";
 
-fn bring(world: &World, node: &Node, name: &str, text: &str) -> Option<()> {
+fn bring(world: &World, node: &Node, name: &str, text: &str) {
     let file = world.place().join(name);
     fs::write(&file, text).unwrap();
-    typed(node, &format!("import {} --yes --json", file.display()))?.line_with("unchanged");
-    Some(())
+    typed(node, &format!("import {} --yes --json", file.display())).line_with("unchanged");
 }
 
 /// The first day of an earlier month.
@@ -49,7 +48,7 @@ fn an_assistant_reads_the_summary_that_she_saw_whatever_is_imported_or_asked_lat
     max.call("give_back", json!({}));
     assert!(!is_stored(&ana));
 
-    let Some(()) = bring(&world, &ana, "a.csv", &statement(&["ONDELLE".to_owned()], "19,99")) else { return };
+    bring(&world, &ana, "a.csv", &statement(&["ONDELLE".to_owned()], "19,99"));
     let last = format!("summary/payments/month_{}_{:02}", month(1).year(), month(1).month());
     let paths = [REGULAR, "summary/payments/months", &last];
     let ask = max.ask(&paths);

@@ -25,7 +25,7 @@ fn days_ago(days: i64) -> std::time::SystemTime {
 
 #[test]
 fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let mut statement = format!("{};CB BOULANGERIE;-4,20;EUR\n{};CB BOULANGERIE;-3,10;EUR\n", day(-365), day(-1));
@@ -112,7 +112,7 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
 
 #[test]
 fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let ready = letter("ondelle.example", "Your bill of €19.99 is ready", "Pay at https://pay.example/1", &[]);
@@ -166,7 +166,7 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
 
 #[test]
 fn a_stranger_who_sends_a_file_first_does_not_take_it_from_its_company() {
-    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let (ana, file) = (world.person("ana"), invoice("Ondelle", "F-1", "30.00", [day(-1), day(9)], "").cii());
     let mails = ["none", "pass", "pass"].map(|dmarc| mail("Ondelle", "ondelle.example", dmarc, &file));

@@ -1,6 +1,6 @@
 //! Browser tests of rights requests and gifts, on both sides.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World,
     browser::{Browser, Habits},
 };
@@ -15,7 +15,7 @@ use crate::{
 #[test]
 fn requests_and_gifts_on_both_sides() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let [alice, shop, _rival] = three(&world);
     let enter = |node: &Node| browser.go(node.does("open --print")["url"].as_str().unwrap());
@@ -49,7 +49,7 @@ fn requests_and_gifts_on_both_sides() {
 #[test]
 fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let (shop, camille, ben) = (world.vendor("shop"), world.person("Camille"), world.person("Ben"));
     browser.go(shop.does("open --print")["url"].as_str().unwrap());

@@ -1,6 +1,6 @@
 //! Browser tests of an assistant, from connecting it to removing it.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -12,7 +12,7 @@ use crate::agents::{Assistant, CITY, NEW, PASSPHRASE, PHONE, ana};
 fn an_assistants_screens_in_both_languages() {
     for habits in [0b00000, 0b01110].map(Habits::of) {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), habits) else { return };
+        let mut browser = Browser::start(world.place(), habits);
         browser.audits = true;
         let ana = ana(&world);
         let confirm = |screen: &str| {

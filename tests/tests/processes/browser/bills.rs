@@ -1,6 +1,6 @@
 //! A browser test of bills, from the warning on Today to a corrected guess.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -13,7 +13,7 @@ use crate::{
 #[test]
 fn a_bill_is_checked_corrected_paid_and_found() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
     bring_statement(

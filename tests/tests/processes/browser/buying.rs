@@ -3,10 +3,10 @@
 use std::{fmt::Write, fs};
 
 use allod_formats::time_text::{parse_rfc3339, rfc3339};
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, Running, World,
     browser::{Browser, Habits},
-    eventually, has_tool, pair, until,
+    eventually, pair, require_tools, until,
 };
 use serde_json::{Value, json};
 
@@ -35,9 +35,8 @@ fn a_person_goes_from_dearer_electricity_to_a_chosen_offer_in_french() {
 
 fn story(habits: u8) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)).filter(|_| has_tool("faketime")) else {
-        return;
-    };
+    require_tools(&["faketime"]);
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (true, false);
     let [ana, lumen, brise] = [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
         let mut node = world.home(name, kind);
@@ -217,7 +216,7 @@ impl Visit {
         let (browser, home) = (&self.browser, self.browser.run("return location.pathname"));
         self.step("a[href$='public=yes']", "wish-no-market");
         browser.find("a[href='/settings/markets']");
-        let port = allod_tests::real::process::free_port();
+        let port = allod_harness::free_port();
         let (url, listen) = (format!("http://127.0.0.1:{port}"), format!("127.0.0.1:{port}"));
         let serve = ["market", "serve", "--json", "--url", &url, "--listen", &listen];
         // A market refuses a wish whose last day is far from its own clock.

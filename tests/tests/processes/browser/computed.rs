@@ -1,6 +1,6 @@
 //! Browser test in which a shop asks for "over 18" in place of a birthday, and gets only that.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     pair,
@@ -12,7 +12,7 @@ use super::RUNS;
 fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
     for habits in [RUNS[0], RUNS[1]] {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (ana, shop) = (world.person("Ana"), world.vendor("Cave"));
         pair(&shop, &ana);

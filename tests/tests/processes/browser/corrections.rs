@@ -1,6 +1,6 @@
 //! A browser test of corrections, from the question on Today to undoing one later.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -11,7 +11,7 @@ use crate::register::put;
 fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let mut ana = world.home("ana", "person");
         ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));

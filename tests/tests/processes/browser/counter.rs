@@ -1,6 +1,6 @@
 //! The screens of a counter code: the shop makes, prints and withdraws it, and a person scans it.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -13,7 +13,7 @@ const SHOP: &str = "Cave Saint-Louis";
 fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
@@ -22,7 +22,7 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         });
         ana.does("set 'contact/me/name=Ana Martin' 'contact/me/phone=06 39 98 12 34'");
         ana.does("set 'contact/me/street=18 quai Perrache' contact/me/postcode=69002 contact/me/city=Lyon");
-        let enter = |node: &allod_tests::process::Node, path: &str| {
+        let enter = |node: &allod_harness::Node, path: &str| {
             browser.go(node.does("open")["url"].as_str().unwrap());
             browser.go(path);
         };

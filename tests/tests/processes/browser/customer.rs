@@ -1,6 +1,6 @@
 //! Browser tests in which a shop and a person, each on their own page, reach a loan, an invoice and an unasked loan.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World,
     browser::{Browser, Habits},
     until,
@@ -26,7 +26,7 @@ struct Story {
 fn two_pages_alone_reach_a_loan_an_invoice_and_an_unasked_loan() {
     for habits in [RUNS[0], RUNS[1]] {
         let world = World::new(Engine::Sled);
-        let Some(browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let browser = Browser::start(world.place(), Habits::of(habits));
         let story = Story::begin(&world, browser);
         story.ask_and_lend();
         story.look_once();

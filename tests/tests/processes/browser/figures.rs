@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     desktop::Desktop,
-    has_tool,
+    require_tools,
 };
 
 use super::BUTTON;
@@ -61,10 +61,8 @@ fn a_statement_is_tried_before_the_words_and_each_figure_opens_in_french() {
 
 fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
-    if !has_tool("faketime") {
-        return;
-    }
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
+    require_tools(&["faketime"]);
     browser.audits = true;
     let (mut desktop, file) = (Desktop::new(&world, "ana"), world.place().join("bank.csv"));
     desktop.environment.extend(clock_at("2031-01-06"));

@@ -1,6 +1,6 @@
 //! Browser tests of accepting a gift, from Today to the figures that it changes.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -10,7 +10,7 @@ use crate::{gifts::planted, insights::bring_statement};
 #[test]
 fn a_gift_is_refused_and_then_accepted_from_today() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let (ana, _shop) = planted(&world);
     let lines = "2024-03-04;CB DARTY;-649,00;EUR\n2024-03-05;VIR LIVRET A;-200,00;EUR\n\

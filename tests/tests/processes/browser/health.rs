@@ -1,6 +1,6 @@
 //! A browser test of the screen of steps, sleep, weight and pulse.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -10,7 +10,7 @@ use crate::{health::first_export, register::put};
 #[test]
 fn a_dropped_export_leads_to_its_charts() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
     browser.go(ana.does("open")["url"].as_str().unwrap());

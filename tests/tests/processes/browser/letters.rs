@@ -1,6 +1,6 @@
 //! Browser tests of a request by letter, and of moving house.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, Node, World,
     browser::{Browser, Habits},
     mail::MailServer,
@@ -18,7 +18,7 @@ use crate::{
 #[test]
 fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let (ana, answer) = (tenant(&world), world.place().join("rent.csv"));
     std::fs::write(&answer, RENT).unwrap();
@@ -92,7 +92,7 @@ fn busy_household(world: &World) -> Node {
 
 fn household_story(habits: u8) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (true, false);
     let ana = busy_household(&world);
     let says = |english, french| if browser.habits.french { french } else { english };
@@ -131,7 +131,7 @@ fn household_story(habits: u8) {
     browser.awaits("#todo h2", says("Your bank", "Votre banque"));
     browser.look("move-contracts");
 
-    let Some(server) = MailServer::start(&[ANA, "clients@sfr.example"]) else { return };
+    let server = MailServer::start(&[ANA, "clients@sfr.example"]);
     let subject = format!("{} {id}", says("Your request", "Votre demande"));
     let question = says("\nPlease send us proof of your identity.", "\nMerci de nous envoyer votre passeport.");
     server.put(ANA, "INBOX", &mail("clients@sfr.example", "pass", &subject, question));

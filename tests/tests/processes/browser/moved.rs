@@ -1,6 +1,6 @@
 //! The screens of a revocation that has not arrived, and of finding the company again.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -11,7 +11,7 @@ use crate::arriving::{invitation, lent, moves};
 fn a_revocation_that_waits_leads_to_the_company_that_moved_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let mut ana = world.home("ana", "person");
         ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));

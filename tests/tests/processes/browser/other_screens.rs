@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{control::request, desktop::Desktop, eventually, until};
+use allod_harness::{control::request, desktop::Desktop, eventually, until};
 use serde_json::json;
 
 use super::{ANA, BUTTON, PASSPHRASE, Visit};

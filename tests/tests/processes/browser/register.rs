@@ -1,6 +1,6 @@
 //! Browser tests of the register and of the collected folders.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     pair,
@@ -11,7 +11,7 @@ use crate::register::{BANK, inbox, mbox, public_list, put};
 #[test]
 fn dropped_mail_leads_to_a_company_and_its_address() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
     ana.does("set 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 contact/me/city=Paris");
@@ -45,12 +45,12 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
 #[test]
 fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
     put(&world, "in/contacts.vcf", &crate::readers::swelling_cards(3));
     ana.does(&format!("collect add {}/in", world.place().display()));
-    allod_tests::process::until("it is given up", 300, || ana.items("collect list")[0]["waiting"][0].is_object());
+    allod_harness::until("it is given up", 300, || ana.items("collect list")[0]["waiting"][0].is_object());
     browser.go(ana.does("open")["url"].as_str().unwrap());
     browser.go("/import");
     browser.awaits("#folders", "because it would have produced too much data");
@@ -63,7 +63,7 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
 fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Ondelle"));
         ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));

@@ -1,6 +1,6 @@
 //! Browser tests of rules, flags and breaches.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     pair, until,
@@ -10,7 +10,7 @@ use allod_tests::process::{
 fn rules_and_breaches_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Tilleul"));
         ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));

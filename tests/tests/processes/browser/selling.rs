@@ -1,6 +1,6 @@
 //! A shop writes an offer on its page, changes it, answers a wish, and sees who chose.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     eventually, pair,
@@ -13,7 +13,7 @@ use super::BUTTON;
 fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let said = |english: &'static str, french: &'static str| if browser.habits.french { french } else { english };
         let mut shop = world.home("shop", "vendor");

@@ -1,6 +1,6 @@
 //! A browser test of a company's page, from its first visit to a download that has to be deleted.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     desktop::Desktop,
@@ -21,7 +21,7 @@ fn a_shop_is_set_up_and_looks_after_its_customers_in_french() {
 
 fn story(habits: u8) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (browser.habits.scripts, false);
     let says = |english, french| if browser.habits.french { french } else { english };
     let see = |path: &str, name: &str| {

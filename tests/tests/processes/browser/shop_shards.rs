@@ -1,6 +1,6 @@
 //! A browser test of the page of a company with two shards, of which the other one stops.
 
-use allod_tests::process::{
+use allod_harness::{
     Company, Engine, World,
     browser::{Browser, Habits},
     postgres::Postgres,
@@ -12,9 +12,9 @@ use crate::{answering::asks, shop_shards::two_shards};
 
 #[test]
 fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(RUNS[0])) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(RUNS[0]));
     browser.audits = true;
     let ([shop, mut second], [_ana, ben, _cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
@@ -62,7 +62,7 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     drop(browser);
 
     crate::insights::enter(&shop).submit("/settings", "/settings/language", "lang=fr");
-    let mut browser = Browser::start(world.place(), Habits::of(0b00110)).unwrap();
+    let mut browser = Browser::start(world.place(), Habits::of(0b00110));
     browser.audits = true;
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
     while_the_second_is_down(&browser, &his);

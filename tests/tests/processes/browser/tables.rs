@@ -1,6 +1,6 @@
 //! Browser tests of the questions about an ambiguous table.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
 };
@@ -13,7 +13,7 @@ use crate::{
 
 fn answered_checked_and_corrected(habits: u8, paid: &str) {
     let world = World::new(Engine::Sled);
-    let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+    let mut browser = Browser::start(world.place(), Habits::of(habits));
     browser.audits = true;
     let ana = world.person("ana");
     if browser.habits.french {

@@ -1,6 +1,6 @@
 //! Browser tests of terms, from choosing them to the receipt.
 
-use allod_tests::process::{
+use allod_harness::{
     Engine, World,
     browser::{Browser, Habits},
     pair, until,
@@ -12,7 +12,7 @@ use super::BUTTON;
 fn a_person_chooses_terms_insists_on_them_and_lends() {
     for habits in [super::RUNS[0], super::RUNS[1]] {
         let world = World::new(Engine::Sled);
-        let Some(mut browser) = Browser::start(world.place(), Habits::of(habits)) else { return };
+        let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (ana, shop) = (world.person("ana"), world.vendor("Comptoir Tilleul"));
         pair(&shop, &ana);

@@ -5,7 +5,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use allod_tests::process::{Engine, World, has_tool, root, until};
+use allod_harness::{Engine, World, require_tools, root, until};
 use serde_json::{Value, json};
 
 use super::{Shop, refusal};
@@ -69,9 +69,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
 
 #[test]
 fn the_example_records_only_what_its_verifier_has_verified() {
-    if !has_tool("python3") {
-        return;
-    }
+    require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
     let (shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
     let (person, key) = (shop.meets(&ana), shop.key("verifier --scope give read:age"));

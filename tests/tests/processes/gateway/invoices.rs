@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, World, eventually};
+use allod_harness::{Engine, World, eventually};
 use data_encoding::BASE64;
 use serde_json::json;
 

@@ -2,7 +2,7 @@
 
 use std::{fs, io::Write, net::TcpStream, process::Command, time::Duration};
 
-use allod_tests::process::{Engine, World, control, has_tool, until};
+use allod_harness::{Engine, World, control, require_tools, until};
 use serde_json::{Value, json};
 
 use super::{Shop, refusal, text};
@@ -121,9 +121,7 @@ fn beyond_this_machine_the_gateway_speaks_only_tls() {
     assert!(shop.refused("run --gateway 0.0.0.0:0").message.contains("certificate"));
     assert_eq!(shop.refused("run --gateway nowhere").code, "usage");
     assert_eq!(world.home("Ana", "person").refused("run --gateway 127.0.0.1:0").code, "usage");
-    if !has_tool("openssl") || !has_tool("curl") {
-        return;
-    }
+    require_tools(&["openssl", "curl"]);
     let make = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop -addext \
                 subjectAltName=IP:127.0.0.1 -keyout gateway.key -out gateway.crt";
     assert!(Command::new("openssl").args(make.split(' ')).current_dir(&shop.home).output().unwrap().status.success());

@@ -1,6 +1,6 @@
 //! Tests that a label program gets what a loan allows the carrier, and that the customer reads of it everywhere.
 
-use allod_tests::process::{Engine, World, until};
+use allod_harness::{Engine, World, until};
 use serde_json::{Value, json};
 
 use super::{Shop, refusal, text};

@@ -1,6 +1,6 @@
 //! A call with an `Idempotency-Key` acts once, and every call is logged and counted without a name.
 
-use allod_tests::process::{Engine, World, until};
+use allod_harness::{Engine, World, until};
 use serde_json::{Value, json};
 
 use super::{Shop, answer, refusal, text};

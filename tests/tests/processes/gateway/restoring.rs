@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, World, http::Http, until};
+use allod_harness::{Engine, World, http::Http, until};
 use serde_json::{Value, json};
 
 use super::{Shop, refusal, text};

@@ -2,7 +2,7 @@
 
 use std::{fs, net::TcpListener};
 
-use allod_tests::process::{Engine, World, eventually, until};
+use allod_harness::{Engine, World, eventually, until};
 use serde_json::{Value, json};
 
 use super::{Shop, answer, refusal, text, webhooks::bell};

@@ -2,8 +2,8 @@
 
 use std::{collections::BTreeSet, process::Command, thread};
 
+use allod_harness::{Company, Engine, Gateway, Member, Node, Postgres, World, eventually, require_tools, until};
 use allod_protocol::model::id::{InvitationId, RelationshipId};
-use allod_tests::process::{Company, Engine, Gateway, Member, Node, Postgres, World, eventually, has_tool, until};
 use serde_json::{Value, json};
 
 use super::{
@@ -69,7 +69,7 @@ fn lends(person: &Node, city: &str) -> String {
 
 #[test]
 fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_own() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, [ana, ben, cleo]) =
         (Company::at(&world, &postgres.url()), ["Ana", "Ben", "Cleo"].map(|name| world.person(name)));
@@ -201,7 +201,7 @@ fn two_shards(company: &Company<'_>, person: &Node) -> (Member, Member, String, 
 
 #[test]
 fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_people() {
-    let Some(postgres) = Postgres::start() else { return };
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, ana) = (Company::at(&world, &postgres.url()), world.person("Ana"));
     let (mut first, mut second, key, a) = two_shards(&company, &ana);
@@ -228,7 +228,8 @@ fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_
 
 #[test]
 fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
-    let Some(postgres) = Postgres::start().filter(|_| has_tool("openssl")) else { return };
+    require_tools(&["openssl"]);
+    let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, ana) = (Company::at(&world, &postgres.url()), world.person("Ana"));
     let (first, mut second, key, id) = two_shards(&company, &ana);

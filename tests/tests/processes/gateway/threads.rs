@@ -1,6 +1,6 @@
 //! Messages through the gateway, the commands and both pages.
 
-use allod_tests::process::{Engine, World, until};
+use allod_harness::{Engine, World, until};
 use serde_json::{Value, json};
 
 use super::{Shop, refusal, text};

@@ -7,7 +7,7 @@ use std::{
     net::TcpListener,
 };
 
-use allod_tests::process::{Engine, World, eventually, until};
+use allod_harness::{Engine, World, eventually, until};
 use serde_json::{Value, json};
 
 use super::{Shop, text};

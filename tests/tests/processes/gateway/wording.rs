@@ -1,6 +1,6 @@
 //! Tests what both pages and the terminal say while a company's system keeps a value, and while a purge waits for it.
 
-use allod_tests::process::{Engine, World, until};
+use allod_harness::{Engine, World, until};
 use serde_json::json;
 
 use super::Shop;

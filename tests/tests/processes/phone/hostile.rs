@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     let counter = Counter::new();
     let (phone, thief) = (counter.phone(0), counter.world.person("thief"));
@@ -34,7 +34,7 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_that_lacks_something() {
     let counter = Counter::new();
     let phone = counter.phone(0);
@@ -61,7 +61,7 @@ fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_tha
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_loan_that_cannot_be_stored_never_leaves() {
     let counter = Counter::new();
     let phone = counter.phone(0);
@@ -86,7 +86,7 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
     let counter = Counter::new();
     let phone = counter.phone(0);
@@ -125,7 +125,7 @@ fn lying_market(head: String, body: String) -> String {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere() {
     let counter = Counter::new();
     let (phone, ana) = (counter.phone(0), counter.world.person("ana"));

@@ -2,7 +2,7 @@
 
 use std::{process::Command, time::Duration};
 
-use allod_tests::process::pair;
+use allod_harness::pair;
 
 use super::*;
 use crate::devices::device;
@@ -44,13 +44,13 @@ fn both_logs_verify(counter: &Counter, phone: &Browser) {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn kills_during_lending_leave_both_logs_whole() {
     kill_while_lending(4);
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_second_tab_takes_over_and_a_first_that_never_hears_of_it_can_write_nothing() {
     let counter = Counter::new();
     let phone = counter.phone(0);
@@ -78,7 +78,7 @@ fn a_second_tab_takes_over_and_a_first_that_never_hears_of_it_can_write_nothing(
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
     let counter = Counter::new();
     let phone = counter.phone(0);
@@ -118,7 +118,7 @@ fn version(phone: &Browser) -> String {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
     let counter = Counter::new();
     let mut phone = counter.phone(0);
@@ -151,7 +151,7 @@ fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
 }
 
 #[test]
-#[ignore = "it needs the app: cargo xtask test-phone"]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     let counter = Counter::new();
     let (mut phone, mut laptop) = (counter.phone(0), counter.world.person("laptop"));

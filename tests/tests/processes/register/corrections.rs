@@ -1,6 +1,6 @@
 //! Tests that corrections hold for later files and in other homes, can be undone, and come from the person alone.
 
-use allod_tests::process::{Engine, Node, World, http::Http, pair};
+use allod_harness::{Engine, Node, World, http::Http, pair};
 use serde_json::{Value, json};
 
 use super::{mbox, names, put};

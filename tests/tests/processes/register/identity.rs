@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, http::Http, pair, until};
+use allod_harness::{Engine, Node, World, http::Http, pair, until};
 use serde_json::{Value, json};
 
 use super::{BANK, mbox, names, put};

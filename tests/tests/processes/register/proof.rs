@@ -1,6 +1,6 @@
 //! Tests that a guess about a company's data, address or contact is never shown as a fact.
 
-use allod_tests::process::{Engine, World, http::Http, pair};
+use allod_harness::{Engine, World, http::Http, pair};
 use serde_json::{Value, json};
 
 use super::{holds, inbox, names, put};

@@ -12,7 +12,7 @@ use crate::{
 
 #[test]
 fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let mut former = PostgresStore::new(site.writer());
     for key in ["a1", "b1", "b2", "b3", "d1", "e1", "f1"] {
         former.commit(&put(key.as_bytes(), b"1")).unwrap();
@@ -38,7 +38,7 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
 
 #[test]
 fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     site.add_shard(1);
     let mut other = takes_over(&Shard::new(site.database.clone(), 1, &site.home(), PATIENT).unwrap());
     let shard = site.writer();
@@ -81,7 +81,7 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
 #[test]
 fn no_statement_reads_the_whole_shard_when_the_table_has_grown_since_it_was_prepared() {
     for statistics in ["", "VACUUM ANALYZE allod_store.sealed"] {
-        let Some(site) = Site::new() else { return };
+        let site = Site::new();
         PostgresStore::new(site.writer()).commit(&put(b"first", b"1")).unwrap();
         site.sql.run(statistics);
         let mut store = PostgresStore::with_cache(site.writer(), 0);

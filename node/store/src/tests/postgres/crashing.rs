@@ -58,7 +58,7 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
         }
         return;
     }
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (home, mut rng) = (site.home(), TestRng(0x2545_F491_4F6C_DD1D));
     fs::write(home.join("database"), format!("{} {}", site.port, site.name)).unwrap();
     for round in 0..25 {
@@ -75,7 +75,7 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
 
 #[test]
 fn a_server_that_is_killed_loses_nothing_that_was_acknowledged_and_its_writer_goes_on() {
-    let Some(mut server) = Server::own() else { return };
+    let mut server = Server::own();
     let site = Site::on(&server);
     let mut store = PostgresStore::new(site.writer());
     let (acknowledged, is_over) = (AtomicU32::new(0), AtomicBool::new(false));

@@ -41,7 +41,7 @@ fn in_doubt(site: &Site, cut: Cut) -> (Proxy, Arc<Shard>, JoinHandle<Result<(), 
 #[test]
 fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_attempt() {
     for (cut, rows) in [(Cut::Before, "0"), (Cut::After, "1")] {
-        let Some(site) = Site::new() else { return };
+        let site = Site::new();
         let (proxy, shard, commit) = in_doubt(&site, cut);
         let (first_was_sent, position) = (Instant::now(), site.position());
         until("more attempts", || shard.calls().retries.load(Relaxed) >= 4);
@@ -58,7 +58,7 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
 #[test]
 fn a_commit_in_doubt_fails_after_a_takeover_or_when_the_node_stops() {
     for ended in [Ended::Fenced, Ended::Stopped] {
-        let Some(site) = Site::new() else { return };
+        let site = Site::new();
         let (proxy, shard, commit) = in_doubt(&site, Cut::After);
         if ended == Ended::Fenced {
             site.writer();
@@ -74,7 +74,7 @@ fn a_commit_in_doubt_fails_after_a_takeover_or_when_the_node_stops() {
 #[test]
 fn a_first_attempt_that_arrives_late_undoes_nothing() {
     for is_beside_the_next in [false, true] {
-        let Some(site) = Site::new() else { return };
+        let site = Site::new();
         let (proxy, shard, commit) = in_doubt(&site, Cut::Before);
         proxy.set_down(false);
         commit.join().unwrap().unwrap();
@@ -106,7 +106,7 @@ fn a_first_attempt_that_arrives_late_undoes_nothing() {
 
 #[test]
 fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged() {
-    let Some(server) = Server::own() else { return };
+    let server = Server::own();
     let site = Site::on(&server);
     let shard = site.writer();
     let wait_for = |replica: &str| {

@@ -9,7 +9,7 @@ use crate::postgres::{Database, DatabaseError, Notice, Secret};
 
 #[test]
 fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let all = "SELECT (SELECT f FROM allod_store.format f)::text || (SELECT s FROM allod_store.shard s)::text";
     let refusals = |secret: fn() -> Secret| {
         let before = site.sql.run(all);
@@ -23,7 +23,7 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
     site.sql.run("UPDATE allod_store.format SET version = 99");
     assert!(matches!(refusals(secret), Some(DatabaseError::Version { found: 99, .. })));
 
-    let empty = Server::shared().unwrap().new_database();
+    let empty = Server::shared().new_database();
     for _ in 0..2 {
         assert_eq!(Database::open(target(site.port, &empty), secret()).err(), Some(DatabaseError::NoStore));
     }
@@ -40,7 +40,7 @@ fn a_secret_is_the_same_with_a_line_end_and_a_short_one_is_none() {
 
 #[test]
 fn a_sealed_column_opens_in_no_other_row_or_column() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     site.add_shard(1);
     let writer = site.writer();
     writer.tell(|notice| notice.gateway = Some("https://shard-0".to_owned()));
@@ -59,7 +59,7 @@ fn a_sealed_column_opens_in_no_other_row_or_column() {
 
 #[test]
 fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let put = |former, value: &[u8]| site.database.put_company_row("keys", former, value).unwrap();
     assert_eq!([put(0, b"one"), put(0, b"other")], [true, false]);
     site.sql.run("CREATE TABLE former AS TABLE allod_store.company");

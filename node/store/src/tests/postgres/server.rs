@@ -3,7 +3,7 @@
 use std::{
     fs,
     io::{BufRead, BufReader, Write},
-    net::TcpListener,
+    net::{TcpListener, UdpSocket},
     path::PathBuf,
     process::{Child, Command, Stdio},
     sync::{
@@ -34,21 +34,23 @@ const KEEPER: &str = r#"
 pub struct Server {
     pub port: u16,
     keeper: Child,
+    _reservation: UdpSocket,
 }
 
 impl Server {
-    pub fn shared() -> Option<&'static Self> {
+    pub fn shared() -> &'static Self {
         static SHARED: OnceLock<Server> = OnceLock::new();
-        programs().map(|programs| SHARED.get_or_init(|| Self::of(programs)))
+        SHARED.get_or_init(Self::own)
     }
 
     /// A server for a test that disturbs it.
-    pub fn own() -> Option<Self> {
-        programs().map(Self::of)
+    pub fn own() -> Self {
+        Self::of(programs())
     }
 
     fn of(programs: PathBuf) -> Self {
-        let (place, port) = (tempfile::Builder::new().prefix("allod-pg-").tempdir().unwrap().keep(), free_port());
+        let place = tempfile::Builder::new().prefix("allod-pg-").tempdir().unwrap().keep();
+        let (port, reservation) = reserve_port();
         let mut command = Command::new("sh");
         command.args(["-c", KEEPER, "sh"]).arg(programs).arg(port.to_string()).current_dir(&place);
         #[cfg(unix)]
@@ -64,7 +66,7 @@ impl Server {
             command.process_group(0);
         }
         let keeper = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let mut server = Self { port, keeper };
+        let mut server = Self { port, keeper, _reservation: reservation };
         server.await_start();
         server
     }
@@ -122,24 +124,21 @@ impl Sql {
 }
 
 /// A port below those of outgoing connections, so that none takes it while its server is down.
-fn free_port() -> u16 {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    let first = 6_000 + (std::process::id() % 390) as u16 * 10;
-    let mut ports = std::iter::repeat_with(|| first + NEXT.fetch_add(1, Ordering::Relaxed));
-    ports.find(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
+///
+/// The socket holds the same number for UDP, which keeps the tests of other processes away from it.
+fn reserve_port() -> (u16, UdpSocket) {
+    let reserve = |port| {
+        let reservation = UdpSocket::bind(("127.0.0.1", port)).ok()?;
+        TcpListener::bind(("127.0.0.1", port)).ok()?;
+        Some((port, reservation))
+    };
+    (6_100..10_000).find_map(reserve).unwrap()
 }
 
 /// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for each version.
-fn programs() -> Option<PathBuf> {
-    if cfg!(windows) {
-        println!("not applicable: a shell script starts PostgreSQL");
-        return None;
-    }
+fn programs() -> PathBuf {
     let debians = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten().map(|one| one.path().join("bin"));
     let path = std::env::var_os("PATH").unwrap_or_default();
     let found = debians.chain(std::env::split_paths(&path)).find(|directory| directory.join("initdb").is_file());
-    if found.is_none() {
-        println!("skipped: PostgreSQL is not installed");
-    }
-    found
+    found.expect("this test needs PostgreSQL")
 }

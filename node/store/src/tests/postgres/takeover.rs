@@ -17,7 +17,7 @@ use crate::{
 
 #[test]
 fn a_race_of_standbys_has_one_winner() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     for round in 0..8 {
         let (standbys, start) = ([(); 4].map(|()| site.node(PATIENT)), Barrier::new(4));
         thread::scope(|scope| {
@@ -38,7 +38,7 @@ fn a_race_of_standbys_has_one_winner() {
 
 #[test]
 fn a_fenced_writer_neither_commits_nor_reads() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     type Attempt = fn(&Shard, &mut PostgresStore) -> bool;
     let attempts: [Attempt; 4] = [
         |_, store| store.commit(&put(b"a", b"late")).is_ok(),
@@ -62,7 +62,7 @@ fn a_fenced_writer_neither_commits_nor_reads() {
 
 #[test]
 fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let proxy = Proxy::before(site.port);
     let quick = Pace { heartbeat: Duration::from_millis(40), lease: Duration::from_millis(500), ..PATIENT };
     let (writer, standby) = (site.node_through(proxy.port, quick), site.node(PATIENT));
@@ -82,7 +82,7 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
 
 #[test]
 fn the_time_of_an_outage_does_not_count_against_the_writer() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (proxy, takeover) = (Proxy::before(site.port), Duration::from_secs(2));
     let (_writer, standby) = (site.writer(), site.node_through(proxy.port, Pace { takeover, ..PATIENT }));
     assert!(matches!(standby.watch(), Ok(Watched::Still)));
@@ -97,7 +97,7 @@ fn the_time_of_an_outage_does_not_count_against_the_writer() {
 
 #[test]
 fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_home_does() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (home, copy) = (site.home(), site.home());
     let mut store = takes_over(&site.node_in(&home, PATIENT));
     std::fs::copy(home.join(MARKS_FILE), copy.join(MARKS_FILE)).unwrap();
@@ -109,7 +109,7 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
 
 #[test]
 fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (home, killed) = (site.home(), Sql::to(&target(site.port, &site.name)));
     takes_over(&site.node_in(&home, PATIENT));
     killed.run("BEGIN; UPDATE allod_store.shard SET position = position + 1");
@@ -126,7 +126,7 @@ fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
 #[test]
 fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_everybody() {
     for (who, lost) in [("commit", 1), ("read", 1), ("restart", 1), ("standby", 3), ("other shard", 3)] {
-        let Some(site) = Site::new() else { return };
+        let site = Site::new();
         site.add_shard(1);
         let home = site.home();
         let (writer, standby) = (site.node_in(&home, PATIENT), site.node(PATIENT));
@@ -156,7 +156,7 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
 
 #[test]
 fn a_commit_that_was_read_but_never_confirmed_may_be_lost_and_a_shard_may_not() {
-    let Some(site) = Site::new() else { return };
+    let site = Site::new();
     let (mut store, standby) = (PostgresStore::new(site.writer()), site.node(PATIENT));
     site.sql.run("UPDATE allod_store.shard SET position = position + 1");
     standby.look().unwrap();

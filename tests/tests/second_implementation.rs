@@ -1,4 +1,4 @@
-//! Runs `tests/vectors/check.py`, which computes the same vectors from the protocol document alone.
+//! Checks the vectors and the program against `tests/vectors`, which was written from `docs/PROTOCOL.md` alone.
 
 use std::{
     fs,
@@ -6,42 +6,37 @@ use std::{
     process::Command,
 };
 
-fn repository() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
-}
+use allod_harness::{binary, root};
 
-/// Runs the checker over folders of vectors: whether it agreed, and what it said. None where there is no Python, or
-/// where the other tests are writing the files.
-fn run(folders: &[PathBuf], only: Option<&str>) -> Option<(bool, String)> {
-    if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
-        println!("skipped: the vectors are being written");
-        return None;
-    }
+/// Runs the checker over folders of vectors. Returns whether it agreed, and what it printed.
+fn run(folders: &[PathBuf], only: Option<&str>) -> (bool, String) {
     let mut command = Command::new("python3");
-    command.arg(repository().join("tests/vectors/check.py"));
+    command.arg(root().join("tests/vectors/check.py"));
     if let Some(only) = only {
         command.args(["--only", only]);
     }
-    match command.args(folders).output() {
-        Ok(output) => {
-            let said =
-                [output.stdout, output.stderr].map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).concat();
-            Some((output.status.success(), said))
-        }
-        Err(error) => {
-            println!("skipped: python3 cannot be run ({error})");
-            None
-        }
-    }
+    outcome(command.args(folders))
+}
+
+fn outcome(python: &mut Command) -> (bool, String) {
+    let output = python.output().expect("this test needs python3");
+    let printed = [output.stdout, output.stderr].concat();
+    (output.status.success(), String::from_utf8_lossy(&printed).into_owned())
+}
+
+#[test]
+fn a_second_implementation_pairs_reads_and_is_revoked() {
+    let (has_passed, said) = outcome(Command::new("python3").arg(root().join("tests/vectors/second.py")).arg(binary()));
+    assert!(has_passed, "{said}");
 }
 
 fn folders() -> Vec<PathBuf> {
-    ["crypto/vectors", "protocol/vectors", "node/market/vectors"].map(|folder| repository().join(folder)).to_vec()
+    ["crypto/vectors", "protocol/vectors", "node/market/vectors"].map(|folder| root().join(folder)).to_vec()
 }
 
 #[test]
 fn another_program_computes_every_vector_from_the_document() {
-    let Some((agrees, said)) = run(&folders(), None) else { return };
+    let (agrees, said) = run(&folders(), None);
     println!("{said}");
     assert!(agrees, "{said}");
 }
@@ -62,7 +57,7 @@ fn another_program_sees_one_changed_digit_in_any_file() {
     let copies = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("changed-vectors-{}", std::process::id()));
     let mut files = 0;
     for folder in folders() {
-        let copy = copies.join(folder.strip_prefix(repository()).unwrap());
+        let copy = copies.join(folder.strip_prefix(root()).unwrap());
         fs::create_dir_all(&copy).unwrap();
         let is_vector = |file: &PathBuf| file.extension().is_some_and(|extension| extension == "json");
         let all = fs::read_dir(&folder).unwrap().map(|file| file.unwrap().path()).filter(is_vector);
@@ -74,12 +69,12 @@ fn another_program_sees_one_changed_digit_in_any_file() {
         }
         for (name, text) in &all {
             fs::write(copy.join(name), with_one_digit_changed(text)).unwrap();
-            let Some((agrees, said)) = run(std::slice::from_ref(&copy), Some(name)) else { return };
+            let (agrees, said) = run(std::slice::from_ref(&copy), Some(name));
             fs::write(copy.join(name), text).unwrap();
             assert!(!agrees && said.contains(&format!("{name}: DIFFERS")), "{name}: not seen\n{said}");
             files += 1;
         }
-        let Some((agrees, said)) = run(std::slice::from_ref(&copy), None) else { return };
+        let (agrees, said) = run(std::slice::from_ref(&copy), None);
         assert!(agrees, "put back, they agree again\n{said}");
     }
     fs::remove_dir_all(&copies).unwrap();

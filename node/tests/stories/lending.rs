@@ -2,21 +2,8 @@
 
 use std::{fs, path::PathBuf, thread, time::Duration};
 
-use allod_tests::process::{Engine, Node, Paired, World, pair, until};
+use allod_harness::{Engine, Node, World, alice_and_shop, lent, until};
 use serde_json::Value;
-
-/// A person and a shop that are paired; the person has a city, an e-mail address and a street.
-pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    alice.does("set contact/me/city=Paris contact/me/email=alice@example.org 'contact/me/street=3 rue des Lilas'");
-    let names = pair(&alice, &shop);
-    (alice, shop, names)
-}
-
-/// The id of what was lent.
-pub fn lent(answer: &Value) -> String {
-    answer["grant"].as_str().unwrap_or_else(|| panic!("no grant: {answer}")).to_owned()
-}
 
 #[test]
 fn what_is_asked_for_and_stands_elsewhere_is_named() {

@@ -173,13 +173,9 @@ impl Running {
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Sends it a signal by its name, `INT` or `TERM`.
-    ///
-    /// # Panics
-    /// When there is no `kill`.
+    /// Sends it a signal, as [`send_signal`] does.
     pub fn signal(&self, name: &str) {
-        let status = Command::new("kill").arg(format!("-{name}")).arg(self.child.id().to_string()).status();
-        assert!(status.expect("kill is there").success(), "no signal to {}", self.line);
+        send_signal(name, self.child.id());
     }
 
     /// Ends it at once, as a power cut would.
@@ -211,4 +207,13 @@ impl Drop for Running {
     fn drop(&mut self) {
         self.kill();
     }
+}
+
+/// Sends a signal by its name, such as `INT` or `TERM`. It uses the shell, since small systems have no program `kill`.
+///
+/// # Panics
+/// If the process does not exist.
+pub fn send_signal(name: &str, process: u32) {
+    let status = Command::new("sh").args(["-c", &format!("kill -s {name} {process}")]).status();
+    assert!(status.expect("there is a shell").success(), "{name} was not sent to process {process}");
 }

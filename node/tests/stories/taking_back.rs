@@ -1,8 +1,6 @@
 //! Tests of revoking in full and while the vendor is offline, of answering in part, and of forgetting.
 
-use allod_tests::process::{Engine, World, eventually, pair, until};
-
-use crate::lending::{alice_and_shop, lent};
+use allod_harness::{Engine, World, alice_and_shop, eventually, lent, on_both_engines, pair, until};
 
 on_both_engines![taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer];
 
@@ -122,9 +120,8 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     until("alice is refused", 20, || alice.reads("transaction/order-7/amount", "shop").is_err());
     assert_ne!(alice.refused("grant shop contact/me/city --purpose care --yes").exit, 0);
     until("both sides know", 20, || {
-        let states = |node: &allod_tests::process::Node| {
-            node.items("peers").iter().filter(|peer| peer["state"] == "paired").count()
-        };
+        let states =
+            |node: &allod_harness::Node| node.items("peers").iter().filter(|peer| peer["state"] == "paired").count();
         states(&alice) + states(&shop) == 0
     });
     // The same two can begin again, as strangers.

@@ -24,6 +24,7 @@ pub mod namespace;
 pub mod node;
 pub mod outcome;
 pub mod pairing;
+mod port;
 pub mod postgres;
 pub mod raw_store;
 pub mod running;
@@ -35,7 +36,8 @@ pub use self::{
     company::{Company, Gateway, Member},
     node::Node,
     outcome::{Outcome, Refused},
-    pairing::{Paired, pair},
+    pairing::{Paired, alice_and_shop, lent, pair},
+    port::free_port,
     postgres::Postgres,
     running::Running,
     world::{Engine, World},
@@ -44,13 +46,13 @@ pub use self::{
 /// The project's root.
 #[must_use]
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the project")
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate lies in tests/harness")
 }
 
 /// The program that `ALLOD_BIN` names, or else the one that cargo built beside this test.
 ///
 /// # Panics
-/// If that one is missing or older than its sources. Cargo leaves it out when it is asked for one test program only.
+/// If that one is missing or older than its sources. Cargo leaves it out unless it builds the integration tests of `node`.
 pub fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {
@@ -77,14 +79,14 @@ pub fn find_tool(tool: &str) -> Option<PathBuf> {
     std::env::split_paths(&paths).map(|directory| directory.join(tool)).find(|file| file.is_file())
 }
 
-/// Whether a program is installed. If not, it prints that the test is skipped.
-#[must_use]
-pub fn has_tool(tool: &str) -> bool {
-    let found = find_tool(tool).is_some();
-    if !found {
-        println!("skipped: {tool} is not installed");
+/// Names a missing program at the start of a test, before its absence causes a failure that is harder to read.
+///
+/// # Panics
+/// If one of them is not installed.
+pub fn require_tools(tools: &[&str]) {
+    for tool in tools {
+        assert!(find_tool(tool).is_some(), "{tool} is not installed.\ntry: .ci/tools full");
     }
-    found
 }
 
 /// Sleeps between two polls of a wait that began at this time.

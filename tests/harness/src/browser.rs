@@ -14,8 +14,8 @@ use std::{
 
 use serde_json::{Value, json};
 
-use super::{Running, find_tool, has_tool, http::Http, pause};
-use crate::real::process::free_port;
+use super::{Running, find_tool, http::Http, pause, require_tools};
+use crate::free_port;
 
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
@@ -70,17 +70,13 @@ pub struct Browser {
 }
 
 /// The source of axe-core, as `npm install -g axe-core` leaves it.
-fn axe() -> Option<&'static str> {
-    static SOURCE: OnceLock<Option<String>> = OnceLock::new();
-    let read = || {
-        let root = Command::new("npm").args(["root", "-g"]).output().ok()?.stdout;
-        fs::read_to_string(Path::new(String::from_utf8_lossy(&root).trim()).join("axe-core/axe.min.js")).ok()
-    };
-    let missing = || {
-        println!("skipped: axe-core is not installed");
-        None
-    };
-    SOURCE.get_or_init(|| read().or_else(missing)).as_deref()
+fn axe() -> &'static str {
+    static SOURCE: OnceLock<String> = OnceLock::new();
+    SOURCE.get_or_init(|| {
+        let root = Command::new("npm").args(["root", "-g"]).output().expect("this test needs npm").stdout;
+        let file = Path::new(String::from_utf8_lossy(&root).trim()).join("axe-core/axe.min.js");
+        fs::read_to_string(file).expect("this test needs axe-core")
+    })
 }
 
 /// The folder of the documents, if their pictures are to be renewed.
@@ -89,18 +85,19 @@ fn pictured_documents() -> Option<PathBuf> {
 }
 
 impl Browser {
-    /// Starts a browser. Returns `None`, with a message, if Chromium is missing.
+    /// Starts a browser.
+    ///
+    /// # Panics
+    /// If Chromium is missing.
     #[must_use]
-    pub fn start(place: &Path, habits: Habits) -> Option<Self> {
+    pub fn start(place: &Path, habits: Habits) -> Self {
         Self::start_with(place, habits, None)
     }
 
     /// Like [`Self::start`], with a profile that outlives it.
     #[must_use]
-    pub fn start_with(place: &Path, habits: Habits, profile: Option<&Path>) -> Option<Self> {
-        if !has_tool("chromium") || !has_tool("chromedriver") {
-            return None;
-        }
+    pub fn start_with(place: &Path, habits: Habits, profile: Option<&Path>) -> Self {
+        require_tools(&["chromium", "chromedriver"]);
         let habits =
             if pictured_documents().is_some() { Habits { french: habits.french, ..Habits::of(0) } } else { habits };
         // The driver takes a free port for IPv6, and exits if another program has that port for IPv4.
@@ -144,7 +141,7 @@ impl Browser {
             { "name": "prefers-reduced-motion", "value": "reduce" },
         ]);
         browser.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
-        Some(browser)
+        browser
     }
 
     /// Starts WebKitGTK, which has the engine of an iPhone's browsers. It can't be resized, audited or photographed.
@@ -414,10 +411,8 @@ impl Browser {
         );
         if let Some(documents) = pictured_documents() {
             self.illustrate(&documents, name);
-        } else if found == ""
-            && self.audits
-            && let Some(axe) = axe()
-        {
+        } else if found == "" && self.audits {
+            let axe = axe();
             let audit = "axe.run({ resultTypes: ['violations'], preload: false }).then(all => all.violations.map(one => one.id + ' ' + one.nodes[0].html).join())";
             let audited = self
                 .devtools("Runtime.evaluate", json!({ "expression": format!("{axe};{audit}"), "awaitPromise": true }));

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use allod_tests::process::{Engine, Node, World, root};
+use allod_harness::{Engine, Node, World, root};
 
 /// The counts of new and of changed records.
 fn import(node: &Node, file: &str) -> [u64; 2] {

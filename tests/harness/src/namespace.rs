@@ -5,7 +5,7 @@ use std::{
     sync::atomic::{AtomicU8, Ordering},
 };
 
-use super::has_tool;
+use super::require_tools;
 
 /// Hosts that can reach each other. They are removed on drop.
 pub struct Network {
@@ -15,22 +15,20 @@ pub struct Network {
 }
 
 impl Network {
-    /// Creates the hosts. Returns `None`, with a message, if that is not possible.
+    /// Creates the hosts.
+    ///
+    /// # Panics
+    /// Without iproute2, nftables or root.
     #[must_use]
-    pub fn new(hosts: usize) -> Option<Self> {
+    pub fn new(hosts: usize) -> Self {
         static NEXT: AtomicU8 = AtomicU8::new(0);
-        if !has_tool("ip") || !has_tool("nft") {
-            return None;
-        }
+        require_tools(&["ip", "nft"]);
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         let tag = format!("{:x}{number}", std::process::id());
         let subnet = (std::process::id() % 120) as u8 * 2 + number % 2;
         let mut network = Self { bridge: format!("ab{tag}"), hosts: Vec::new(), subnet };
-        if !network.make(&tag, hosts) {
-            println!("skipped: network namespaces need root");
-            return None;
-        }
-        Some(network)
+        assert!(network.make(&tag, hosts), "network namespaces need root");
+        network
     }
 
     fn make(&mut self, tag: &str, hosts: usize) -> bool {

@@ -104,3 +104,18 @@ impl Drop for World {
         FREE_HOSTS.lock().unwrap_or_else(PoisonError::into_inner).push_back(self.host.octets()[3]);
     }
 }
+
+/// Makes a test of each story on each engine.
+///
+/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's files, and backups.
+#[macro_export]
+macro_rules! on_both_engines {
+    ($($story:ident),* $(,)?) => {
+        mod on_sled {
+            $( #[test] fn $story() { super::$story($crate::Engine::Sled); } )*
+        }
+        mod on_redb {
+            $( #[test] fn $story() { super::$story($crate::Engine::Redb); } )*
+        }
+    };
+}

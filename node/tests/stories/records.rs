@@ -2,10 +2,8 @@
 
 use std::{fs, path::PathBuf};
 
-use allod_tests::process::{Engine, Node, World, root};
+use allod_harness::{Engine, Node, World, alice_and_shop, on_both_engines, root};
 use serde_json::{Value, json};
-
-use crate::lending::alice_and_shop;
 
 on_both_engines![records_survive_a_kill_after_each_answer];
 

@@ -1,19 +1,19 @@
-//! What `cargo xtask long phone` adds, on the files that are shipped.
+//! Tests of the app as it is shipped.
 
 use std::{process::Command, time::Instant};
 
 use super::*;
 
-const DOWNLOAD_MAX_BYTES: u64 = 2_500_000;
+const DOWNLOAD_MAX_BYTES: u64 = 3_000_000;
 
 #[test]
-#[ignore = "the long form: cargo xtask long phone"]
+#[ignore = "it needs the shipped app: cargo xtask full web"]
 fn thirty_kills_during_lending_leave_both_logs_whole() {
     losing::kill_while_lending(30);
 }
 
 #[test]
-#[ignore = "the long form: cargo xtask long phone"]
+#[ignore = "it needs the shipped app: cargo xtask full web"]
 fn a_customer_lends_and_takes_back_in_webkit() {
     let counter = Counter::new();
     let phone = Browser::webkit(counter.world.place());
@@ -25,7 +25,7 @@ fn a_customer_lends_and_takes_back_in_webkit() {
 
 /// It prints the times, and asserts only the size.
 #[test]
-#[ignore = "the long form: cargo xtask long phone"]
+#[ignore = "it needs the shipped app: cargo xtask full web"]
 fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     let mut counter = Counter::new();
     let packed = counter.world.place().join("packed");

@@ -38,20 +38,21 @@ fn script(verb: &str, place: &Path, more: &[&str]) -> Outcome {
 }
 
 impl MailServer {
-    /// Starts a provider with these mailboxes. If it can't run here, it prints that the test is skipped.
+    /// Starts a provider with these mailboxes.
+    ///
+    /// # Panics
+    /// Without Dovecot, Postfix or root.
     #[must_use]
-    pub fn start(addresses: &[&str]) -> Option<Self> {
+    pub fn start(addresses: &[&str]) -> Self {
         let place = tempfile::Builder::new().prefix("allod-mail-").tempdir().expect("a temporary directory");
         let is_installed = ["/usr/sbin/dovecot", "/usr/sbin/postfix"].iter().all(|path| Path::new(path).exists());
-        if !is_installed || place.path().metadata().expect("it was just made").uid() != 0 {
-            println!("skipped: the mail server needs Dovecot, Postfix and root");
-            return None;
-        }
+        let is_root = place.path().metadata().expect("it was just made").uid() == 0;
+        assert!(is_installed && is_root, "the mail server needs Dovecot, Postfix and root");
         let ready: Value = serde_json::from_str(&script("up", place.path(), addresses).good().said()).expect("JSON");
         let [imaps, imap, smtps, submission] = ["imaps", "imap", "smtps", "submission"]
             .map(|name| ready[name].as_u64().and_then(|port| port.try_into().ok()).expect("a port"));
         let ca = place.path().join("ca.pem");
-        Some(Self { imaps, imap, smtps, submission, ca, place, stored: AtomicU64::new(0) })
+        Self { imaps, imap, smtps, submission, ca, place, stored: AtomicU64::new(0) }
     }
 
     pub fn stop(&self) {

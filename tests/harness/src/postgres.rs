@@ -30,21 +30,24 @@ pub struct Postgres {
 }
 
 impl Postgres {
-    /// Makes and starts a server. If PostgreSQL is not installed, it prints that the test is skipped.
+    /// Whether the server's programs are installed.
+    #[must_use]
+    pub fn is_installed() -> bool {
+        programs().is_some()
+    }
+
+    /// Makes and starts a server.
     ///
     /// # Panics
-    /// When it does not start.
+    /// If it is not installed, or does not start.
     #[must_use]
-    pub fn start() -> Option<Self> {
-        let Some(programs) = programs() else {
-            println!("skipped: PostgreSQL is not installed");
-            return None;
-        };
+    pub fn start() -> Self {
+        let programs = programs().expect("this test needs PostgreSQL");
         let server = Self::without_data(programs);
         server.as_owner("initdb", &["-D", "data", "-U", "postgres", "-E", "UTF8", "--no-locale", "--no-sync"]).good();
         fs::write(server.place.path().join("data/pg_hba.conf"), ACCESS).expect("initdb made it");
         server.resume();
-        Some(server)
+        server
     }
 
     /// Makes and starts a replica of this server. It is asynchronous until `synchronous_standby_names` is set.
@@ -62,7 +65,7 @@ impl Postgres {
         if is_root {
             chown(place.path(), Some(NOBODY), Some(NOBODY)).expect("root may give it away");
         }
-        Self { place, programs, port: crate::real::process::free_port(), is_root }
+        Self { place, programs, port: crate::free_port(), is_root }
     }
 
     /// Its port at 127.0.0.1.

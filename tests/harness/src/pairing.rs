@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::Node;
+use super::{Node, World};
 
 /// Two nodes that were paired.
 pub struct Paired {
@@ -37,4 +37,17 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
         }
     }
     Paired { scanner: peer(&shown), inviter: peer(&accepted), invitation }
+}
+
+/// A person and a shop that are paired; the person has a city, an e-mail address and a street.
+pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    alice.does("set contact/me/city=Paris contact/me/email=alice@example.org 'contact/me/street=3 rue des Lilas'");
+    let names = pair(&alice, &shop);
+    (alice, shop, names)
+}
+
+/// The id of what was lent.
+pub fn lent(answer: &Value) -> String {
+    answer["grant"].as_str().unwrap_or_else(|| panic!("no grant: {answer}")).to_owned()
 }

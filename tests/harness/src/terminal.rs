@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use super::{Node, Running, has_tool, words::words};
+use super::{Node, Running, require_tools, words::words};
 
-/// Starts a line at a terminal of 80 columns; nothing if there is no `script`.
+/// Starts a line at a terminal.
 #[must_use]
-pub fn at_terminal(node: &Node, line: &str) -> Option<Running> {
+pub fn at_terminal(node: &Node, line: &str) -> Running {
     shell(&format!("exec env --default-signal=INT {}", in_shell(node, line)))
 }
 
@@ -21,15 +21,16 @@ pub fn in_shell(node: &Node, line: &str) -> String {
     typed.join(" ")
 }
 
-/// Starts a shell command at a terminal. Returns `None` if `script` is missing.
+/// Starts a shell command at a terminal of 100 columns.
+///
+/// # Panics
+/// If `script` is missing.
 #[must_use]
-pub fn shell(line: &str) -> Option<Running> {
-    if !has_tool("script") {
-        return None;
-    }
+pub fn shell(line: &str) -> Running {
+    require_tools(&["script"]);
     let mut command = Command::new("script");
     let line = format!("stty cols 100 rows 60; {line}");
     command.args(["-qefc", &line, "/dev/null"]);
     command.env("LC_ALL", "C.UTF-8").env("TZ", "UTC").env("TERM", "xterm").env_remove("ALLOD_HOME");
-    Some(Running::start(&mut command))
+    Running::start(&mut command)
 }

@@ -5,14 +5,12 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_tests::process::{
-    Engine, Node, Outcome, World,
+use allod_harness::{
+    Engine, Node, Outcome, World, alice_and_shop,
     control::{answer, connect, request},
-    eventually, has_tool, until,
+    eventually, lent, until,
 };
 use serde_json::{Value, json};
-
-use crate::lending::{alice_and_shop, lent};
 
 /// What is missing of these keys.
 fn lacks(what: &str, value: &Value, keys: &str) -> Vec<String> {
@@ -45,7 +43,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     check("list", &alice.items("list")[0], "id kind fields at");
     assert_eq!(alice.items("list")[0]["id"], "contact/me");
     check("history", &alice.items("history contact/me/city")[0], "value source at");
-    let file = allod_tests::process::root().join("tests/samples/vcard/v30-groups.vcf");
+    let file = allod_harness::root().join("tests/samples/vcard/v30-groups.vcf");
     check(
         "import",
         &alice.does(&format!("import {} --dry-run", file.display())),
@@ -231,46 +229,6 @@ fn people_are_told_in_their_language() {
 /// Removes digits, since times can change between two calls.
 fn without_times(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_ascii_digit()).collect()
-}
-
-#[test]
-fn curl_at_the_control_socket() {
-    let world = World::new(Engine::Sled);
-    let (alice, _shop, _) = alice_and_shop(&world);
-    if !has_tool("curl") {
-        return;
-    }
-    let socket = alice.home.join("control.sock");
-    let curl = |arguments: &[&str]| {
-        let mut command = std::process::Command::new("curl");
-        command.args(["-sS", "--max-time", "20", "--unix-socket"]).arg(&socket).args(arguments);
-        Outcome::of(&mut command, b"").good().said()
-    };
-    let parsed = |text: String| -> Value { serde_json::from_str(&text).unwrap_or_else(|_| panic!("not JSON: {text}")) };
-    assert_eq!(parsed(curl(&["http://allod/v1/status"]))["name"], "alice");
-    let body = r#"{"items":[{"path":"contact/me/city","text":"Lyon"}]}"#;
-    let set = parsed(curl(&["-H", "content-type: application/json", "-d", body, "http://allod/v1/set"]));
-    // Versions are counted for a record as a whole, and three of its fields were written before.
-    assert_eq!(set["written"][0]["version"], 4, "{set}");
-    let got = parsed(curl(&["http://allod/v1/fields?path=contact/me/city"]));
-    assert_eq!(got["items"][0]["value"], "Lyon");
-    let refused = parsed(curl(&["http://allod/v1/fields?path=contact/me/nothing"]));
-    assert_eq!(refused["error"]["code"], "not_found", "{refused}");
-    let code = curl(&["-o", "/dev/null", "-w", "%{http_code}", "http://allod/v1/fields?path=contact/me/nothing"]);
-    assert_eq!(code, "404");
-    let document = parsed(curl(&["http://allod/v1/openapi.json"]));
-    assert!(document["openapi"].as_str().is_some_and(|version| version.starts_with("3.")), "{document}");
-    // Events come as server-sent events.
-    let mut watching = std::process::Command::new("curl");
-    watching.args(["-sSN", "--unix-socket"]).arg(&socket).arg("http://allod/v1/watch");
-    let mut watching = allod_tests::process::Running::start(&mut watching);
-    let mut ticks = 0..;
-    eventually("an event comes", 20, || {
-        alice.does(&format!("set contact/me/tick={}", ticks.next().unwrap()));
-        watching
-            .line_now()
-            .filter(|line| line.starts_with("id:") || line.starts_with("event:") || line.starts_with("data:"))
-    });
 }
 
 #[test]

@@ -1,0 +1,346 @@
+//! Sorts every test into a tier, and runs the tiers above `cargo test` with nextest.
+//!
+//! `cargo test` runs the default members of the workspace, and CI all tests of the simulator. Any other test belongs
+//! to the first of these that names it: [`CI`], [`ON_REQUEST`], [`FULL`]. The last group of `FULL` takes the rest, so
+//! that no test can be left out. Only the [`LONG_FORMS`] of tests that are in a tier are left to `cargo xtask long`.
+//!
+//! The lists are written as nextest's filtersets: <https://nexte.st/docs/filtersets/>.
+
+use std::{fs, process::Command, time::Instant};
+
+use crate::{
+    shell::{self, Done, cargo, command},
+    systems,
+    web::{self, Build},
+};
+
+/// What `cargo test` runs.
+const DEFAULT_MEMBERS: &str =
+    "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|formats|market|page|person)$/)";
+
+/// The tests of the default members that `cargo test` ignores, since they need more than cargo.
+const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];
+const TRACED_EXPORT: &str = "test(streams::a_file_of_everything_is_on_the_disk_before_it_takes_its_name)";
+const SAMPLES: &str = "test(::shared_samples_)";
+const SWAP: &str = "test(daemon::keys_are_kept_out_of_the_swap)";
+
+/// What CI runs beside the unit tests.
+const CI: &[&str] = &[
+    TRACED_EXPORT,
+    "binary(claims) | binary(documents) | binary(second_implementation) | binary(sizes)",
+    "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
+    "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
+    "test(older_home::)",
+    // The main story each for the browser, the phone, routers, mail, and PostgreSQL as a mirror and as a store.
+    "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
+    "test(phone::a_new_customer_lends_in_three_taps)",
+    "test(routers::two_homes_behind_the_hardest_routers)",
+    "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
+    "test(mirror::a_purge_waits_for_a_locked_row)",
+    "test(gateway::shards::any_gateway_answers_for_any_customer)",
+];
+
+/// The unit tests that are too slow for CI.
+const SLOW_UNITS: &[&str] = &["package(allod-qr)", "package(allod-store) & test(/^tests::damage::/)"];
+
+/// These repeat two browser tests at a much larger size.
+const LONG_FORMS: &str = "test(all_screens_with_every_combination) | test(a_thousand_hostile_names)";
+
+/// The tests that search a running node's memory for secrets. What is left there depends on the optimiser.
+const MEMORY_SEARCHES: &str = "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
+
+/// The simulated lives that CI requires: three for each of the eight kinds of faults.
+const LIVES_IN_CI: u32 = 24;
+/// The further lives that `full` requires.
+const LIVES_IN_FULL: u32 = 276;
+
+/// A part of `cargo xtask full` that can run alone.
+pub struct Group {
+    pub name: &'static str,
+    pub about: &'static str,
+    /// Its tests, unless an earlier list has them.
+    tests: &'static [&'static str],
+    /// Runs the group, given the filterset of its tests.
+    run: fn(&str) -> Done,
+}
+
+/// The groups that run only when they are named, since they need something that can't be installed.
+pub static ON_REQUEST: &[Group] = &[
+    Group {
+        name: "samples",
+        about: "Other programs' files. It needs them in ../shared.",
+        tests: &[SAMPLES],
+        run: run_tests,
+    },
+    Group {
+        name: "swap",
+        about: "Keys stay out of swap. It needs `ulimit -l unlimited`.",
+        tests: &[SWAP],
+        run: run_tests,
+    },
+];
+
+/// The groups that `cargo xtask full` runs.
+pub static FULL: &[Group] = &[
+    Group { name: "units", about: "The slowest unit tests.", tests: SLOW_UNITS, run: run_tests },
+    Group {
+        name: "lives",
+        about: "The simulator's lives, up to the 300th.",
+        tests: &[],
+        run: |_| simulate(LIVES_IN_CI, LIVES_IN_FULL),
+    },
+    Group {
+        name: "systems",
+        about: "Clippy on node/platform for Windows and macOS.",
+        tests: &[],
+        run: |_| systems::lint_platform(),
+    },
+    Group {
+        name: "shipped",
+        about: "The optimised program: its memory, the demo and the whole job.",
+        tests: &[],
+        run: |_| shipped(),
+    },
+    Group {
+        name: "web",
+        about: "The phone's app as it is shipped: its size, WebKitGTK and thirty kills.",
+        tests: &["test(/^phone::shipped::/)"],
+        run: |tests| run_with_app(tests, Build::Shipped),
+    },
+    Group {
+        name: "phone",
+        about: "The phone's app in Chromium.",
+        tests: &["test(/^phone::/)"],
+        run: |tests| run_with_app(tests, Build::Quick),
+    },
+    Group { name: "browser", about: "The page in Chromium.", tests: &["test(/^browser::/)"], run: run_tests },
+    Group {
+        name: "redb",
+        about: "Kills, full disks, damage and backups on redb.",
+        tests: &["test(::on_redb::)"],
+        run: run_tests,
+    },
+    Group {
+        name: "faults",
+        about: "Bad disks, clocks and networks, and hostile peers and files.",
+        tests: &["binary(faults)", "test(/^(denied|faults|full_disk|papers|readers)::/)"],
+        run: run_tests,
+    },
+    Group {
+        name: "network",
+        about: "Addresses, routers, domains, markets and offers.",
+        tests: &["test(/^(arriving|buying|domain|market|market_backup|reach|roads|routers|visits)::/)"],
+        run: run_tests,
+    },
+    Group {
+        name: "mail",
+        about: "Mailboxes, bills and letters.",
+        tests: &["test(/^(bills|letters|mail_reading|mailboxes|mailed_letters|unsubscribing)::/)"],
+        run: run_tests,
+    },
+    Group {
+        name: "postgres",
+        about: "The mirror, shards and standbys.",
+        tests: &[
+            "test(/^(counter_shards|gateway::shards|large_shard|one_company|shop_shards)::/)",
+            "test(/^(mirror|moving|standby)::/)",
+        ],
+        run: run_tests,
+    },
+    Group {
+        name: "company",
+        about: "The counter, customers, employees and the gateway.",
+        tests: &["test(/^(answering|counter|customers|examples|gateway|linking|server|shop|staff)::/)"],
+        run: run_tests,
+    },
+    Group { name: "stories", about: "All other stories between real processes.", tests: &["all()"], run: run_tests },
+];
+
+/// Runs the tests that CI adds to `cargo test`.
+pub fn ci() -> Done {
+    run_with_app(&ci_filter(), Build::Quick)?;
+    shell::run(&mut cargo("test --quiet --workspace --doc"))?;
+
+    shell::run(&mut nextest("run --cargo-profile sim --package allod-sim")?)?;
+    simulate(0, LIVES_IN_CI)
+}
+
+/// Runs the groups that are named, or all of [`FULL`] if none is. A failed group does not stop the others.
+pub fn full(names: &[&str]) -> Done {
+    let mut groups = names.iter().map(|name| find_group(name)).collect::<Done<Vec<_>>>()?;
+    if groups.is_empty() {
+        groups.extend(FULL);
+    }
+
+    let mut failed = Vec::new();
+    for group in groups {
+        println!("\n== {}", group.name);
+        let began = Instant::now();
+        match (group.run)(&group.filter()) {
+            Ok(()) => println!("== {} passed in {} s", group.name, began.elapsed().as_secs()),
+            Err(error) => {
+                eprintln!("{error}");
+                failed.push(group.name);
+            }
+        }
+    }
+
+    if failed.is_empty() {
+        return Ok(());
+    }
+    Err(format!("These groups failed: {}.\ntry: cargo xtask full {}", failed.join(", "), failed.join(" ")).into())
+}
+
+/// Prints the tests of a group, or with `ci` those that CI adds beside the simulator's.
+pub fn list(name: &str) -> Done {
+    let filter = if name == "ci" { ci_filter() } else { find_group(name)?.filter() };
+    shell::run(&mut select("list", &filter)?)
+}
+
+/// Runs the [`LONG_FORMS`] on the optimised program.
+pub fn long_forms() -> Done {
+    let program = shell::build_shipped()?;
+    check_tests(select("run --profile long", LONG_FORMS)?.env("ALLOD_BIN", program))
+}
+
+/// Builds the phone's app, and runs the tests of a filterset with it.
+pub fn run_with_app(filter: &str, build: Build) -> Done {
+    let mut tests = select("run", filter)?;
+    check_tests(tests.env("ALLOD_APP", web::build(build)?))
+}
+
+impl Group {
+    /// The filterset of the tests that belong to this group and to no earlier list.
+    fn filter(&self) -> String {
+        let mut taken = vec![quick_filter(), ci_filter(), LONG_FORMS.to_owned()];
+        let earlier = all_groups().take_while(|group| group.name != self.name);
+        taken.extend(earlier.map(|group| any_of(group.tests)));
+        format!("{} - ({})", any_of(self.tests), taken.join(" | "))
+    }
+}
+
+fn all_groups() -> impl Iterator<Item = &'static Group> {
+    ON_REQUEST.iter().chain(FULL)
+}
+
+fn find_group(name: &str) -> Done<&'static Group> {
+    let found = all_groups().find(|group| group.name == name);
+    Ok(found.ok_or_else(|| format!("There is no group \"{name}\".\ntry: cargo xtask --help"))?)
+}
+
+fn quick_filter() -> String {
+    format!("(({DEFAULT_MEMBERS}) - {})", any_of(&IGNORED))
+}
+
+fn ci_filter() -> String {
+    let units = format!("not (package(allod-tests) | {DEFAULT_MEMBERS} | {SAMPLES} | {})", any_of(SLOW_UNITS));
+    format!("({} | {units})", any_of(CI))
+}
+
+fn any_of(filters: &[&str]) -> String {
+    if filters.is_empty() { "none()".to_owned() } else { format!("({})", filters.join(" | ")) }
+}
+
+fn run_tests(filter: &str) -> Done {
+    check_tests(&mut select("run", filter)?)
+}
+
+/// Runs nextest. Unlike [`shell::run`] it does not quote a failed command, whose filterset would fill a screen.
+fn check_tests(nextest: &mut Command) -> Done {
+    if nextest.status()?.success() { Ok(()) } else { Err("The tests did not pass: see above.".into()) }
+}
+
+/// A command of nextest for the tests of a filterset. It builds the whole workspace, since a narrower choice would give
+/// the libraries other features than they have in the program, and build them again.
+fn select(verb: &str, filter: &str) -> Done<Command> {
+    let mut command = nextest(&format!("{verb} --workspace --exclude allod-sim"))?;
+    command.args(["--filterset", filter]);
+    Ok(command)
+}
+
+fn nextest(line: &str) -> Done<Command> {
+    if !shell::has_tool("cargo-nextest") {
+        return Err("cargo-nextest is not installed.\ntry: .ci/tools full".into());
+    }
+    Ok(cargo(&format!("nextest {line} --run-ignored all")))
+}
+
+fn shipped() -> Done {
+    let mut searches = select("run", MEMORY_SEARCHES)?;
+    let program = shell::build_shipped()?;
+    println!("The shipped program has {:.1} MB.", fs::metadata(&program)?.len() as f64 / 1e6);
+
+    check_tests(searches.env("ALLOD_BIN", &program))?;
+    shell::run(&mut command(&program, "demo"))?;
+    shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
+}
+
+/// Simulates `count` lives, whose seeds begin at `first`.
+fn simulate(first: u32, count: u32) -> Done {
+    shell::run(&mut cargo(&format!("run --quiet --profile sim --package allod-sim -- --from {first} --seeds {count}")))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+
+    use super::*;
+    use crate::shell::root;
+
+    #[test]
+    fn the_first_tier_is_the_default_members_of_the_workspace() {
+        let members = default_members();
+        let names: Vec<_> = members.iter().map(|folder| folder.file_name().unwrap().to_str().unwrap()).collect();
+        assert_eq!(DEFAULT_MEMBERS, format!("package(/^allod-({})$/)", names.join("|")));
+    }
+
+    /// Otherwise a renamed story would leave CI unnoticed.
+    #[test]
+    fn each_name_in_a_list_is_a_test_or_a_module() {
+        let sources = sources_in(&["node", "tests/harness", "tests/tests"].map(|folder| root().join(folder)));
+        let of_groups = all_groups().flat_map(|group| group.tests);
+        for filter in of_groups.chain(CI).chain(&[LONG_FORMS, MEMORY_SEARCHES]) {
+            for name in names_in(filter) {
+                let declarations = [format!("mod {name};"), format!("mod {name} {{"), format!("fn {name}")];
+                assert!(declarations.iter().any(|text| sources.contains(text)), "nothing is called {name}");
+            }
+        }
+    }
+
+    /// Otherwise the higher tiers would leave it to `cargo test`, which does not run it.
+    #[test]
+    fn each_test_that_cargo_test_ignores_is_in_a_higher_tier() {
+        let members = default_members();
+        let mut folders: Vec<_> =
+            members.iter().flat_map(|member| [member.join("src"), member.join("tests")]).collect();
+        folders.retain(|folder| folder.exists());
+        let listed: Vec<_> = IGNORED.into_iter().flat_map(names_in).collect();
+        for ignored in sources_in(&folders).split("#[ignore").skip(1) {
+            let name = between(ignored, "fn ", "(");
+            assert!(listed.iter().any(|start| name.starts_with(start)), "{name} is in no tier");
+        }
+    }
+
+    fn default_members() -> Vec<PathBuf> {
+        let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+        let quoted = between(&manifest, "default-members = [", "]").split('"');
+        quoted.skip(1).step_by(2).map(|folder| root().join(folder)).collect()
+    }
+
+    /// The modules and functions that the `test(…)` terms of a filterset name.
+    fn names_in(filter: &str) -> impl Iterator<Item = &str> {
+        let terms = filter.split(' ').filter_map(|term| term.strip_prefix("test("));
+        terms.flat_map(|term| term.split(['/', '^', '(', ')', '|', ':'])).filter(|name| !name.is_empty())
+    }
+
+    fn sources_in(folders: &[PathBuf]) -> String {
+        let files = folders.iter().flat_map(|folder| shell::files(folder).unwrap());
+        let sources = files.filter(|file| file.extension() == Some("rs".as_ref()));
+        sources.map(|file| fs::read_to_string(file).unwrap()).collect()
+    }
+
+    fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {
+        let (_, rest) = text.split_once(open).unwrap();
+        rest.split_once(close).unwrap().0
+    }
+}
