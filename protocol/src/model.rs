@@ -12,7 +12,6 @@ pub mod path;
 pub mod purpose;
 pub mod refusal;
 pub mod schema;
-pub mod sorting;
 pub(crate) mod suggest;
 pub mod time;
 pub mod value;

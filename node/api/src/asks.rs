@@ -4,7 +4,7 @@ use std::time::Duration;
 
 pub use allod_protocol::step::command::AskDirection as AskWay;
 use allod_protocol::{
-    model::{path::Selector, purpose::Purpose, sorting::OrderBy, value::Type},
+    model::{path::Selector, purpose::Purpose, value::Type},
     sharing::ask_everybody::{Recipients, Round, Stage},
     step::command::{Answer, AskState, AskView, Delivery, Mode},
 };
@@ -195,7 +195,7 @@ impl RoundJson {
     /// The newest round of the company, from the last round of each shard.
     #[must_use]
     pub fn of_all(mut rounds: Vec<(u8, Self)>) -> Self {
-        rounds.order_by_key(|(_, round)| round.began);
+        rounds.sort_by_key(|(_, round)| round.began);
         let (_, mut all) = rounds.pop().unwrap_or_default();
         for (shard, round) in rounds {
             let is_same = (&round.selectors, &round.purpose) == (&all.selectors, &all.purpose)

@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 
 use allod_protocol::{
-    model::{id::RelationshipId, sorting::OrderBy},
+    model::id::RelationshipId,
     operations::view::{
         stepwise::{self, Dated, HasMorePeers, Step, Stepwise},
         verify_counts,
@@ -49,7 +49,7 @@ pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
         by_customer(api, listing, from, &page).await?
     } else {
         let mut all = all(api, listing).await?;
-        all.order_by_key(|one| one.at);
+        all.sort_by_key(|one| one.at);
         page.of(all, |one| one.cursor.clone())
     };
     Ok(Listing { items: items.into_iter().map(|one| one.item).collect(), next })

@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_core::domain_file::key_text;
 use allod_protocol::{
-    model::{address::any_is_open_to_all, sorting::OrderBy, time::Timestamp},
+    model::{address::any_is_open_to_all, time::Timestamp},
     operations::{
         customer_list::Label,
         view::{self, AllUntold},
@@ -76,7 +76,7 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
         after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
         peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
-            peers.order_by(|one, other| one.peer.cmp(&other.peer));
+            peers.sort_by(|one, other| one.peer.cmp(&other.peer));
             return Ok(Items::all(peers));
         }
     }

@@ -12,7 +12,7 @@ use allod_messages::{
     insights::figures::number,
     locale::time,
 };
-use allod_protocol::model::{refusal::Code, sorting::OrderedBy};
+use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
@@ -239,7 +239,7 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
             one.payments.iter().map(|paid| (paid.date.as_str(), one.payment_words(paid), paid.record.as_str()));
         print("")?;
         print_table(
-            papers.chain(payments).ordered_by_key(|(day, ..)| *day).collect_vec().iter(),
+            papers.chain(payments).sorted_by_key(|(day, ..)| *day).collect_vec().iter(),
             |(day, [what, _, amount], id)| {
                 row! {
                     "documents-label-date" => day,

@@ -12,7 +12,7 @@ use allod_api::{
 };
 use allod_client::IMPORT_DEADLINE;
 use allod_messages::{Facts, Lang, for_shell, plain};
-use allod_protocol::model::{id::ImportId, refusal::Code, sorting::OrderedBy};
+use allod_protocol::model::{id::ImportId, refusal::Code};
 use itertools::Itertools;
 
 use self::batch::{Batch, ImportArgs};
@@ -136,7 +136,7 @@ fn typed_again(args: &ImportArgs) -> String {
 
 /// The names of those whom a change would reach.
 fn peers(held: &[HeldBackJson]) -> Facts {
-    let names = held.iter().map(|held| plain(&held.peer)).ordered().dedup().collect_vec();
+    let names = held.iter().map(|held| plain(&held.peer)).sorted().dedup().collect_vec();
     facts!(count = names.len(), peers = names.join(", "))
 }
 

@@ -18,7 +18,7 @@ use allod_formats::import::{
 use allod_messages::letters::coverage::covered;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 use allod_protocol::{
-    model::{refusal::Code, sorting::OrderBy, value::Type},
+    model::{refusal::Code, value::Type},
     record::files,
 };
 use axum::body::Bytes;
@@ -77,7 +77,7 @@ pub async fn file(
         .covers
         .extend((found.records > 0 || found.files.iter().any(|file| file.would_leave)).then(|| "copy".to_owned()));
     for list in [&mut found.covers, &mut found.things] {
-        list.order();
+        list.sort();
         list.dedup();
     }
     found.things.truncate(THINGS_MAX);
@@ -221,7 +221,7 @@ pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), Cl
     } else {
         // An earlier release kept the file in the record itself.
         let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == Type::Bytes).collect();
-        parts.order_by_key(|part| &part.path);
+        parts.sort_by_key(|part| &part.path);
         bytes.extend(parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten());
     }
     Ok((safe_name(text("name").unwrap_or_default()), bytes))

@@ -20,7 +20,6 @@ use allod_protocol::{
     model::{
         address::{any_is_open_to_all, by_place},
         limits::BOXES_A_DAY,
-        sorting::OrderBy,
     },
     peer::pairing::{code, counter::BoxesADay},
     step::command::{self, CodeAt, CodeView},
@@ -87,7 +86,7 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
 
 fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
     // A code holds few addresses, and a scanner of an earlier release takes the first that answers.
-    members.order_by_key(|member| (!member.is_up, member.row.notice.customers));
+    members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
     Ok(match (front, members.len()) {
         ([], 0 | 1) => CodeAt::Here,
         ([], _) => CodeAt::Shards(ways::across(&members)),

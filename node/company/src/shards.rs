@@ -31,7 +31,6 @@ use allod_core::{
     system::locked,
 };
 use allod_crypto::{SecretKey, ct_eq, hmac32};
-use allod_protocol::model::sorting::OrderBy;
 use allod_store::postgres::{Member, Notice, Shard, State};
 use axum::{
     body::Body,
@@ -204,7 +203,7 @@ impl Shards {
     pub fn up(&self) -> Vec<u8> {
         let is_up = |member: &&Member| member.is_up && member.row.notice.gateway.is_some();
         let mut up = Vec::from_iter(self.members().iter().filter(is_up).map(|member| member.row.shard));
-        up.order_by_key(|shard| *shard != self.own());
+        up.sort_by_key(|shard| *shard != self.own());
         up
     }
 

@@ -7,7 +7,6 @@ use allod_protocol::{
     model::{
         address::{any_is_open_to_all, any_is_public},
         market::MarketUrl,
-        sorting::OrderedBy,
     },
     peer::markets::{Market, Markets},
 };
@@ -38,7 +37,7 @@ impl Node {
                 (!answers).then(|| client.url().clone())
             });
         }
-        let silent = asked.join_all().await.into_iter().flatten().ordered().collect_vec();
+        let silent = asked.join_all().await.into_iter().flatten().sorted().collect_vec();
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
         (reach_of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)

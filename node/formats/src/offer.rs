@@ -20,7 +20,6 @@ use allod_protocol::{
         market::{Area, Category, ComputedAnswer},
         path::FieldPath,
         purpose::Purpose,
-        sorting::OrderBy,
         time::Timestamp,
         value::{Decimal, Scalar, Type, Value},
     },
@@ -209,6 +208,6 @@ fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Sca
         };
         read.push((fact.name.clone(), scalar));
     }
-    read.order_by(|one, other| one.0.cmp(&other.0));
+    read.sort_by(|one, other| one.0.cmp(&other.0));
     Ok(read)
 }

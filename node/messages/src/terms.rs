@@ -1,7 +1,6 @@
 //! Puts sets of terms and receipts into words.
 
 use allod_api::Text;
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use serde_json::Value;
 
@@ -42,7 +41,7 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
     lines.extend(line("receipt-until", process["until"]["@value"].as_text()));
     lines.extend([String::new(), messages.text("receipt-terms")]);
     for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
-        let sentences = list(&clause["sentences"]).iter().ordered_by_key(|one| one["dct:language"] != lang.as_str());
+        let sentences = list(&clause["sentences"]).iter().sorted_by_key(|one| one["dct:language"] != lang.as_str());
         let said =
             sentences.map(|one| format!("[{}] {}", one["dct:language"].as_text(), one["dct:description"].as_text()));
         let all = said.chain(clause["machine"].as_str().map(str::to_owned)).map(|one| plain(&one)).join("\n    ");

@@ -11,7 +11,6 @@ use allod_protocol::{
         market::ComputedAnswer,
         path::{FieldName, Kind, ONLY_FOR, Selector},
         schema::Schema,
-        sorting::{OrderBy, OrderedBy},
         value::{Date, Type},
     },
     operations::customer_list::NUMBER,
@@ -165,7 +164,7 @@ pub fn use_their_labels(fields: &[FieldJson]) {
 /// Sorts fields in the order of their kind's schema. Unknown fields come last.
 #[must_use]
 pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
-    fields.iter().ordered_by_key(|field| place(&field.path)).cloned().collect()
+    fields.iter().sorted_by_cached_key(|field| place(&field.path)).cloned().collect()
 }
 
 /// Where a field stands in its kind's schema. Unknown fields come last.
@@ -417,7 +416,7 @@ pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t 
 
 fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
     lines.retain(|(_, line)| !line.is_empty());
-    lines.order();
+    lines.sort();
     let mut written = String::new();
     let mut last = None;
     for (place, line) in &lines {

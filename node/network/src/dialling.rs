@@ -17,10 +17,7 @@ use std::{
 };
 
 use allod_crypto::pairing::{DialAddress, Host};
-use allod_protocol::model::{
-    address::{dial_address, multiaddr},
-    sorting::OrderedBy,
-};
+use allod_protocol::model::address::{dial_address, multiaddr};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
@@ -306,7 +303,7 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
     let permitted = addresses.iter().filter_map(|address| dialable(&address.parse().ok()?, we_are_local));
     // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
     let first = permitted.unique().take(limits::DIAL_ADDRESSES);
-    first.ordered_by_key(|(rank, _)| *rank).map(|(_, address)| address).collect()
+    first.sorted_by_key(|(rank, _)| *rank).map(|(_, address)| address).collect()
 }
 
 /// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.

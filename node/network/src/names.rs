@@ -12,7 +12,6 @@ use std::{
     net::IpAddr,
 };
 
-use allod_protocol::model::sorting::OrderBy;
 use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
 
 use crate::limits;
@@ -65,7 +64,7 @@ impl Names {
 fn shuffled(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
     let (mut all, order) = (Vec::from_iter(found), RandomState::new());
     let first = all.first().map(IpAddr::is_ipv4);
-    all.order_by_key(|address| (Some(address.is_ipv4()) != first, order.hash_one(address)));
+    all.sort_by_cached_key(|address| (Some(address.is_ipv4()) != first, order.hash_one(address)));
     all.dedup();
     by_family(&all).flat_map(|family| family.iter().take(limits::DIAL_ADDRESSES)).copied().collect()
 }

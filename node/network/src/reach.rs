@@ -6,7 +6,6 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
-use allod_protocol::model::sorting::OrderedBy;
 use if_addrs::{IfAddr, Interface};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol};
@@ -125,7 +124,7 @@ pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
 /// Our addresses that others can dial, on interfaces that are up and have a carrier.
 pub(super) fn running() -> Vec<IpAddr> {
     let own = on_interfaces(Interface::is_oper_up).into_iter();
-    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World)).ordered().dedup().collect()
+    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World)).sorted().dedup().collect()
 }
 
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`,
@@ -176,7 +175,7 @@ impl Routes {
     /// Sorts our addresses, the most widely reachable first.
     pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
         let ranked = addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string()));
-        ranked.ordered().map(|(_, address)| address).collect()
+        ranked.sorted().map(|(_, address)| address).collect()
     }
 
     fn rank(&self, address: Option<IpAddr>) -> u8 {

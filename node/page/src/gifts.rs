@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 use allod_api::{AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url};
 use allod_client::ClientError;
 use allod_messages::things::{self, field_label, kind_label, parts};
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use crate::{
@@ -44,7 +43,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut waiting = reader.items(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
     waiting.retain(|gift| gift.waits() && gift.kind != CHECK_KIND);
-    waiting.order_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
+    waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
         let title = if gift.kind == INVOICE_KIND { "page-gifts-billed" } else { "page-gifts-gave" };
         Item::new(Rank::Waits, about_gift(title, gift), path(gift), Markup::default())

@@ -6,10 +6,7 @@ use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
 };
 use allod_messages::things::{gather, selectors_of, text_field};
-use allod_protocol::{
-    model::sorting::OrderedBy,
-    step::command::{Delivery, Mode, Purge},
-};
+use allod_protocol::step::command::{Delivery, Mode, Purge};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -27,7 +24,7 @@ pub fn downloads<'u>(peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -
     let lines =
         Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
     let Some(last) = lines.last() else { return Markup::default() };
-    let paths = lines.iter().map(|used| &used.path).ordered().dedup().collect_vec();
+    let paths = lines.iter().map(|used| &used.path).sorted().dedup().collect_vec();
     let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last.to));
     html! {
         div.note #downloaded {

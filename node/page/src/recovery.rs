@@ -8,7 +8,7 @@ use allod_core::{
     restore::{fetch_backup, read_backup},
 };
 use allod_messages::Messages;
-use allod_protocol::model::{sorting::OrderedBy, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use axum::{body::Bytes, http::StatusCode, response::Response};
 use itertools::Itertools;
 use maud::{Markup, html};
@@ -31,7 +31,7 @@ pub fn why_failed(failure: Failure) -> Markup {
 pub fn three_of_24() -> [usize; 3] {
     let mut rng = allod_platform::rng();
     let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1).unique().take(3);
-    numbers.ordered().collect_array().expect("three numbers were taken")
+    numbers.sorted().collect_array().expect("three numbers were taken")
 }
 
 pub fn words_list(words: &str) -> Markup {

@@ -15,7 +15,6 @@ use allod_messages::{
     rights::{last_day, path, standing, subject},
     things::{kind_label, parts},
 };
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use crate::framework::{
@@ -42,7 +41,7 @@ async fn all(context: PageContext) -> PageResult {
     requests.reverse();
     requests.retain(counts);
     // Open requests come first, the most urgent on top.
-    requests.order_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
+    requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
     let open = requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count();
     context.screen(Tab::Companies, "page-requests").show(html! {
         div.top {
@@ -90,7 +89,7 @@ pub fn company_of(LetterJson { proceeding, over_allod, .. }: &LetterJson) -> Str
 pub fn sent(requests: &[RequestJson]) -> Markup {
     const SHOWN: usize = 5;
     let mut all = Vec::from_iter(requests.iter().filter(|request| counts(request)));
-    all.order_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
+    all.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
     all.truncate(LINES);
     let (first, rest) = all.split_at(all.len().min(SHOWN));
     let line = |request: &&RequestJson| {

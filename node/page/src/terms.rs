@@ -13,7 +13,7 @@ use allod_messages::{
     things::purpose,
 };
 use allod_protocol::{
-    model::{id::AskId, sorting::OrderBy},
+    model::id::AskId,
     sharing::terms::{clauses::Ready, sets},
 };
 use axum::response::Response;
@@ -73,7 +73,7 @@ async fn mine(context: PageContext) -> PageResult {
     let sets = context.items(ListTerms::new()).await?;
     let mut proposals = context.at_least(LISTED_MAX, ListProposals::new()).await?;
     proposals.reverse();
-    proposals.order_by_key(|one| (one.answers.is_empty(), one.ended));
+    proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
     let companies = if default.is_some() { context.page.features().addressees(&context).await? } else { Vec::new() };
     context.screen(Tab::Companies, "terms-page").show(html! {

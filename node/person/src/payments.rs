@@ -21,7 +21,7 @@ use allod_core::{
 };
 use allod_formats::import::mail;
 use allod_messages::insights::written;
-use allod_protocol::model::{refusal::Code, sorting::OrderBy};
+use allod_protocol::model::refusal::Code;
 use itertools::Itertools;
 
 use crate::{
@@ -47,7 +47,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
         };
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
-        totals.order_by_key(|total| Reverse(total.count));
+        totals.sort_by_key(|total| Reverse(total.count));
         PaymentsJson {
             items: lines.iter().map(|line| payment_json(line, index)).collect(),
             next,

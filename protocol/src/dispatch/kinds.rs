@@ -6,7 +6,6 @@ use crate::{
         codec::{Coded, DecodeError},
         id::{GrantId, LogId},
         limits::ENTRY_MAX_BYTES,
-        sorting::OrderBy,
     },
     peer::{
         entry_handler::{self, EntryHandler, Lines, LogLine, Names, Verdict},
@@ -170,7 +169,7 @@ impl Body {
         };
         let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
         kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken { kind, version: 1, extras: Vec::new() }));
-        kinds.order_by_key(|spoken| spoken.kind);
+        kinds.sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use super::Live;
 use crate::{
-    model::{codec::Coded, id::RelationshipId, limits::RESEALED_AT_ONCE_MAX, sorting::OrderBy, time::Timestamp},
+    model::{codec::Coded, id::RelationshipId, limits::RESEALED_AT_ONCE_MAX, time::Timestamp},
     peer::relationship::{Freeze, Relationship},
     record,
     sharing::grant::Grant,
@@ -194,7 +194,7 @@ impl Live {
         let (counts, addresses) = (record::counts(tx)?, self.reachable());
         let marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than = Vec::from_iter(census.older_than.values().cloned());
-        older_than.order();
+        older_than.sort();
         Ok(StatusView {
             name: self.settings.name.clone(),
             kind: self.settings.kind,

@@ -17,7 +17,6 @@ use crate::{
         path::{Path, Selector},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     operations::{restore, view},
@@ -157,7 +156,7 @@ impl Live {
                 for relationship in Relationship::all(tx)? {
                     peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
                 }
-                peers.order_by(|one, other| one.peer.cmp(&other.peer));
+                peers.sort_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::output(peers)
             }
             AnyCommand::SomePeers { after, limit } => {

@@ -9,7 +9,6 @@ use crate::{
         limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
         path::Selector,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{capabilities::unless_too_old, case::Case, log, relationship::Relationship, watch_event},
@@ -75,7 +74,7 @@ impl Tell {
                 }
             }
         }
-        touched.order();
+        touched.sort();
         Ok(touched)
     }
 }
@@ -159,7 +158,7 @@ impl Task for List {
                 .collect();
             views.push(View { id: shown(key.last_id()), peer: peer.petname, breach, still_lent });
         }
-        views.order_by_key(|view| std::cmp::Reverse(view.breach.at));
+        views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
         Ok(views)
     }
 }

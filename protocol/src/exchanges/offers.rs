@@ -31,7 +31,6 @@ use crate::{
         id::RelationshipId,
         market::{IntentId, MarketUrl, OfferId},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship},
@@ -83,7 +82,7 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
         chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy { peer: peer.petname, person, at }));
     }
-    chosen_by.order_by_key(|one| std::cmp::Reverse(one.at));
+    chosen_by.sort_by_key(|one| std::cmp::Reverse(one.at));
     let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
     for place in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
         match markets.iter_mut().find(|(market, _)| *market == place.market) {

@@ -19,7 +19,6 @@ use crate::{
         id::RelationshipId,
         path::{FieldName, Kind, Selector},
         schema::unnumbered,
-        sorting::OrderBy,
         time::Timestamp,
         value::{Scalar, Value},
     },
@@ -120,7 +119,7 @@ pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StepResult<
         return Ok(None);
     }
     let mut rules = Rule::all(tx)?;
-    rules.order_by_key(|(_, rule)| rule.lends);
+    rules.sort_by_key(|(_, rule)| rule.lends);
     for (id, rule) in rules.into_iter().filter(|(_, rule)| rule.applies_to(ask)) {
         if !rule.lends {
             return Ok(Some((id, None)));

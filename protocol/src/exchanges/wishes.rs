@@ -30,7 +30,6 @@ use crate::{
         market::{Area, Category, IntentId, MarketUrl},
         path::FieldPath,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         words::words,
     },
@@ -213,7 +212,7 @@ impl Task for List {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WishView>> {
         let mut all = WishRow::all(tx)?;
-        all.order_by_key(|wish| std::cmp::Reverse(wish.added));
+        all.sort_by_key(|wish| std::cmp::Reverse(wish.added));
         all.into_iter().map(|wish| view(tx, wish)).collect()
     }
 }

@@ -8,8 +8,6 @@ use std::marker::PhantomData;
 use allod_crypto::sha256;
 use serde::{Deserialize, Serialize};
 
-use crate::model::sorting::OrderBy;
-
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
 /// How many letters of an id are shown.
@@ -221,7 +219,7 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
 pub fn some_of(long: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
     let mut long: Vec<String> = long.collect();
-    long.order();
+    long.sort();
     long.truncate(NAMED_MAX);
     long.join(", ")
 }

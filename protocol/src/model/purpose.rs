@@ -8,8 +8,6 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
-use crate::model::sorting::OrderBy;
-
 /// The terms, with the short words that people type for them. Source: <https://w3id.org/dpv> 2.3, section Purposes.
 const TERMS: &[(&str, &[&str])] = &[
     ("RequestedServiceProvision", &["service", "servicedelivery"]),
@@ -117,7 +115,7 @@ fn nearest(word: &str) -> Vec<&'static str> {
             (score, *term)
         })
         .collect();
-    scored.order();
+    scored.sort();
     scored.into_iter().take(3).map(|(_, term)| term).collect()
 }
 

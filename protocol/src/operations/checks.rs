@@ -11,7 +11,6 @@ use crate::{
         limits::SHORT_TEXT_MAX_BYTES,
         path::{Kind, RecordPath},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::{Date, Moment, Scalar, Value},
     },
@@ -88,7 +87,7 @@ impl Task for ChecksWith {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Check>> {
         let (peer, kind) = (Relationship::named(tx, &self.0)?, Kind::parse(CHECK).expect("it is a kind"));
         let mut all = if about::is_companys(tx)? { own(tx, &peer, &kind)? } else { given(tx, &peer, &kind)? };
-        all.order_by_key(|check| Reverse((check.on, check.written)));
+        all.sort_by_key(|check| Reverse((check.on, check.written)));
         all.truncate(LISTED_MAX);
         Ok(all)
     }

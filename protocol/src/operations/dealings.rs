@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::{
     exchanges::rights::{self, Request},
-    model::{id::RelationshipId, path::Kind, sorting::OrderBy},
+    model::{id::RelationshipId, path::Kind},
     operations::customer_list::{NUMBER, rows_among},
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     record::{self, RecordRow},
@@ -54,15 +54,15 @@ impl Task for DealingsWith {
         let peer = Relationship::named(tx, &self.0)?;
         crate::sharing::audit::note_deed(tx, peer.id, crate::model::audit::Deed::Opened);
         let mut asks = Ask::with(tx, peer.id)?;
-        asks.order_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
+        asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
         let asks = asks.into_iter().take(LISTED_MAX).map(|ask| ask.shown_in(peer.state).view(&peer.petname)).collect();
         let mut requests = Request::with(tx, peer.id)?;
-        requests.order_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
+        requests.sort_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
         requests.truncate(LISTED_MAX);
         let requests = requests.into_iter().map(|request| rights::view(tx, request)).collect::<Result<_, _>>()?;
         let mut proposals = terms::List { peer: Some(self.0), state: None, page: Page::ALL }.run(tx)?.items;
         proposals.reverse();
-        proposals.order_by_key(|view| !view.proposal.is_our_turn());
+        proposals.sort_by_key(|view| !view.proposal.is_our_turn());
         proposals.truncate(LISTED_MAX);
         let rows = rows_about(tx, peer.id)?;
         let records = rows.iter().take(RECORDS_SHOWN).map(|row| record::fields(tx, &row.path()));
@@ -84,7 +84,7 @@ impl Task for DealingsWith {
 /// The records about a customer, the last changed first.
 fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<RecordRow>> {
     let mut rows = rows_among(tx, &Key::all_among(peer), RECORDS_COUNTED)?;
-    rows.order_by_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));
+    rows.sort_by_cached_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));
     Ok(rows)
 }
 

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     exchanges::offers,
-    model::{codec::Coded, limits::STEP_MAX_BYTES, sorting::OrderBy},
+    model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{about, domain, markets, pairing::code, restore_key},
     sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
@@ -211,7 +211,7 @@ impl Task for Published {
 /// Brings the company's items into the order in which [`Adopt`] takes them, and cuts them into steps.
 #[must_use]
 pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
-    items.order_by_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
+    items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
     let (mut steps, mut size_bytes) = (Vec::<Adopt>::new(), 0);
     for item in items {
         size_bytes += item.value.len();

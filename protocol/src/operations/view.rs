@@ -23,7 +23,6 @@ use crate::{
         id::{LogId, RelationshipId},
         limits::PREVIEW_MAX_VALUES,
         path::{FieldName, FieldPath, Kind, Selector},
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -326,7 +325,7 @@ impl Task for Grants {
             None => Grant::all(tx)?,
         };
         found.retain(|grant| self.direction.is_none_or(|wanted| wanted == grant.direction));
-        found.order_by_key(|grant| (grant.not_before, grant.id));
+        found.sort_by_key(|grant| (grant.not_before, grant.id));
         let Listing { items, next } = self.page.of(found, |grant| grant.shown.long());
         Ok(Listing { items: grant_views(tx, &items)?, next })
     }
@@ -352,13 +351,13 @@ fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<
         }
     }
     let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) = all.into_iter().partition(Grant::is_dropped);
-    dropped.order_by_key(|grant| Reverse(grant.ended_at()));
+    dropped.sort_by_key(|grant| Reverse(grant.ended_at()));
     for grant in dropped {
         if !found.iter().any(|other| other.relationship == grant.relationship) {
             found.push(grant);
         }
     }
-    found.order_by_key(|grant| (grant.not_before, grant.id));
+    found.sort_by_key(|grant| (grant.not_before, grant.id));
     grant_views(tx, &found)
 }
 
@@ -381,7 +380,7 @@ impl Task for Asks {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut found = if self.only_open { Ask::all_open(tx)? } else { Ask::all(tx)? };
-        found.order_by_key(|ask| (ask.at, ask.id));
+        found.sort_by_key(|ask| (ask.at, ask.id));
         found.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
         let Listing { items, next } = self.page.of(found, |ask| ask.shown.long());
         let mut peers = Peers::new(tx);
@@ -461,7 +460,7 @@ fn entries_since(tx: &Tx<'_>, peers: &[Relationship], since: Option<Timestamp>) 
     for relationship in peers {
         views.extend(entries_of(tx, relationship, |at, _| since.is_none_or(|since| at >= since))?);
     }
-    views.order_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
+    views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
     Ok(views)
 }
 

@@ -15,7 +15,6 @@ use crate::{
         id::{self, RelationshipId, SHOWN_LETTERS},
         path::{FieldName, FieldPath, ONLY_FOR, RecordPath},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -159,7 +158,7 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
     }
     let is_pending = !fitting.is_empty();
     fitting.retain(|peer| peer.state != PeerState::Pending);
-    fitting.order_by_key(|peer| peer.since);
+    fitting.sort_by_key(|peer| peer.since);
     let name = word.to_owned();
     Err(match fitting.as_slice() {
         [only] => return Ok(Whose::Peer(only.id)),

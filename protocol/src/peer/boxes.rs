@@ -10,7 +10,6 @@ use crate::{
     model::{
         limits::MARKETS_MAX,
         market::{BoxAddress, BoxName, BoxSecret, MarketAccess, MarketUrl},
-        sorting::OrderBy,
     },
     peer::markets::{self, Market},
     step::{
@@ -55,7 +54,7 @@ impl Boxes {
         let all = ours.iter().map(|market| &market.url).chain(&self.named);
         let mut own: Vec<_> =
             all.filter(|_| self.is_needed && is_in_use).map(|url| markets::access(ours, url)).collect();
-        own.order();
+        own.sort();
         self.is_untold |= !own.iter().map(|at| &at.url).eq(self.own.iter().map(|at| &at.url));
         self.own = own;
     }

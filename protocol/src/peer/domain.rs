@@ -16,7 +16,6 @@ use crate::{
         id::RelationshipId,
         limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, log, relationship::Relationship, watch_event, whereabouts::Shards},
@@ -308,7 +307,7 @@ impl Task for Due {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
         }
         let mut rows = tx.scan_all::<Checks>(&Checks::all())?;
-        rows.order_by_key(|(_, checks)| (!checks.is_sought, checks.next));
+        rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
             // For a closed relationship, the file is fetched only to find a company that has not received the closing.

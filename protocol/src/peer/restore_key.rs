@@ -17,7 +17,6 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{FORMER_KEYS_KEPT, RESTORE_KEYS_MAX, RESTORE_LOOK_EVERY},
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{domain, incarnation, log, relationship::Relationship, watch_event},
@@ -92,7 +91,7 @@ pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
 pub fn recent(tx: &Tx<'_>) -> StoreResult<Vec<RestoreKey>> {
     let mut keys = RestoreKey::all(tx)?;
     keys.retain(|key| tx.wall().since(key.at) < FORMER_KEYS_KEPT);
-    keys.order_by_key(|key| Reverse(key.at));
+    keys.sort_by_key(|key| Reverse(key.at));
     keys.truncate(RESTORE_KEYS_MAX);
     Ok(keys)
 }

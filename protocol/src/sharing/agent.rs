@@ -19,7 +19,6 @@ use crate::{
         path::Selector,
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -144,7 +143,7 @@ impl Task for List {
             let peer = Relationship::load(tx, agent.relationship)?;
             all.push((agent, peer.petname, peer.since));
         }
-        all.order_by_key(|(.., since)| *since);
+        all.sort_by_key(|(.., since)| *since);
         Ok(all)
     }
 }
@@ -168,8 +167,8 @@ impl Task for Borrowed {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let person = Relationship::named(tx, PERSON)?.id;
         let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
-        asks.order_by_key(|ask| std::cmp::Reverse(ask.at));
-        grants.order_by_key(|grant| std::cmp::Reverse(grant.not_before));
+        asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
+        grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
         let loans = grants.iter().filter(|grant| grant.is_active(tx.wall())).flat_map(|grant| {
             grant.selectors.iter().filter(|lent| lent.taken_back.is_none()).map(|lent| Loan {
                 field: lent.selector.to_string(),

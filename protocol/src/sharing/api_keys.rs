@@ -7,10 +7,7 @@ use std::{fmt, str::FromStr, time::Duration};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{
-        codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal, sorting::OrderBy,
-        time::Timestamp,
-    },
+    model::{codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal, time::Timestamp},
     peer::unreviewed::Unreviewed,
     sharing::feed::Head,
     step::{
@@ -144,7 +141,7 @@ impl ApiKey {
         if rows(tx)?.len() >= KEYS_MAX {
             return Err(Refusal::TooManyKeys { most: KEYS_MAX as u64 }.into());
         }
-        self.scopes.order();
+        self.scopes.sort();
         self.scopes.dedup();
         tx.put(&Key::api_key(hash.0), &self);
         SHARED.changed(tx, &shared_id(&Key::api_key(hash.0)));
@@ -159,7 +156,7 @@ fn rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
 /// All keys, by name.
 pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
     let mut all = Vec::from_iter(rows(tx)?.into_iter().map(|(_, key)| key));
-    all.order_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
+    all.sort_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
     Ok(all)
 }
 

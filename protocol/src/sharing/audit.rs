@@ -19,7 +19,6 @@ use crate::{
         limits::USED_REPORT_EVERY,
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, relationship::Relationship},
@@ -230,7 +229,7 @@ pub(crate) fn list(
             }
         }
         found.retain(|(key, _, line)| place(line.from, key) > after);
-        found.order_by_key(|(key, _, line)| place(line.from, key));
+        found.sort_by_cached_key(|(key, _, line)| place(line.from, key));
     } else {
         let index = Key::audit_order(part);
         for (at, _) in tx.scan_raw(&index, Some(&index.clone().and(&after)), page.limit.saturating_add(1))? {

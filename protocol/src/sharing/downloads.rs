@@ -13,7 +13,6 @@ use crate::{
         id::{GrantId, RelationshipId},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     sharing::{feed::Head, grant::Grant},
@@ -190,7 +189,7 @@ impl Task for ListDownloads {
             due_for.truncate(NAMED_MAX);
             views.push(DownloadView { download, due_for, is_cut });
         }
-        views.order_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
+        views.sort_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
         Ok(views)
     }
 }

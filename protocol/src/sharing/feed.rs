@@ -11,7 +11,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, sorting::OrderBy, time::Timestamp},
+    model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
     peer::{
         about,
         chosen::{Chosen, normalised},
@@ -347,7 +347,7 @@ impl Task for RecentActivity {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Activity>> {
         let mut all = tx.rows::<Activity>(&Key::table(Table::Activity))?;
-        all.order_by_key(|activity| std::cmp::Reverse(activity.at));
+        all.sort_by_key(|activity| std::cmp::Reverse(activity.at));
         Ok(all)
     }
 }

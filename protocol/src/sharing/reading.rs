@@ -23,7 +23,6 @@ use crate::{
         path::{FieldPath, Kind, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::Value,
     },
@@ -280,7 +279,7 @@ pub fn list(
     if let Some(only) = only {
         records.retain(|id, _| *id == only.to_string());
     }
-    records.values_mut().for_each(|view| view.fields.order());
+    records.values_mut().for_each(|view| view.fields.sort());
     let rest = records.into_values().filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
     Ok(page.cut(rest, |view| view.id.clone()))
 }

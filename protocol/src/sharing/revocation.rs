@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::{
-    model::{id::RelationshipId, path::Selector, sorting::OrderBy, time::Timestamp},
+    model::{id::RelationshipId, path::Selector, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
     sharing::{
         delivery,
@@ -120,7 +120,7 @@ pub(crate) fn unacknowledged(tx: &Tx<'_>, relationship: &Relationship) -> StoreR
         loans
             .extend(times.into_iter().max().map(|at| Recalled { at, revoked: Revoked { grant: grant.id, selectors } }));
     }
-    loans.order_by_key(|loan| Reverse(loan.at));
+    loans.sort_by_key(|loan| Reverse(loan.at));
     Ok(loans)
 }
 

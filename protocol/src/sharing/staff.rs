@@ -13,7 +13,6 @@ use crate::{
         codec::Coded,
         limits::NAME_MAX_BYTES,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         words::words,
     },
@@ -69,7 +68,7 @@ impl Login {
     /// All logins, by name.
     pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = tx.rows::<Self>(&Key::table(Table::Logins))?;
-        all.order_by_key(|login| login.name.to_lowercase());
+        all.sort_by_cached_key(|login| login.name.to_lowercase());
         Ok(all)
     }
 

@@ -13,7 +13,6 @@ use crate::{
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
@@ -121,7 +120,7 @@ impl System {
     /// All systems, by name.
     pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = tx.rows::<Self>(&Key::table(Table::Systems))?;
-        all.order_by(|one, other| one.name.cmp(&other.name));
+        all.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(all)
     }
 

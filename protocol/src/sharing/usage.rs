@@ -17,7 +17,6 @@ use crate::{
         id::{GrantId, LogId, RelationshipId},
         limits::{SELECTORS_MAX, USED_REPORT_EVERY},
         path::ONLY_FOR,
-        sorting::OrderBy,
         time::{Now, Timestamp},
         value::month_of,
     },
@@ -383,7 +382,7 @@ pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> St
         unusual: unusual(&months, month(&view)).filter(|_| view.direction == Direction::Given),
         ..view
     }));
-    views.order_by_key(|view| view.at);
+    views.sort_by_key(|view| view.at);
     Ok(views)
 }
 

@@ -4,7 +4,6 @@
 //! server gets the letter, so that is what a crash leaves behind.
 
 use allod_formats::time_text::parse_rfc3339;
-use allod_protocol::model::sorting::OrderBy;
 
 use crate::{Day, LetterStep, Medium, Proceeding, StepKind};
 
@@ -187,7 +186,7 @@ impl Proceeding {
     /// The replies in the order of their arrival.
     pub fn arrived(&self) -> Vec<&LetterReply> {
         let mut replies = Vec::from_iter(&self.replies);
-        replies.order_by_key(|reply| &reply.at);
+        replies.sort_by_key(|reply| &reply.at);
         replies
     }
 

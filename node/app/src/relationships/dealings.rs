@@ -9,7 +9,7 @@ use allod_api::{
 use allod_formats::{json, offer};
 use allod_protocol::{
     exchanges::offers::{self, OwnView},
-    model::{purpose::Purpose, sorting::OrderBy},
+    model::purpose::Purpose,
     operations::{checks::ChecksWith, dealings::DealingsWith},
     step::command::{self, Mode, Page, Usage},
 };
@@ -41,7 +41,7 @@ async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
         Some(ChosenOfferJson { offer: view.id.long(), file: offer::write(&view.offer), name: view.offer.name, at })
     };
     let mut chosen = Vec::from_iter(newest.items.into_iter().filter_map(theirs));
-    chosen.order_by_key(|one| Reverse(one.at));
+    chosen.sort_by_key(|one| Reverse(one.at));
     Ok(chosen)
 }
 

@@ -13,7 +13,7 @@ use allod_formats::payee::key;
 use allod_messages::{record_text::text_in, things::ME};
 use allod_protocol::{
     exchanges::rights::names,
-    model::{path::RecordPath, sorting::OrderBy},
+    model::path::RecordPath,
     operations::{
         customer_list::{Standing, Standings},
         fulfil::clues::{Clue, Clues, Sort},
@@ -80,7 +80,7 @@ fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> G
         probable.extend(read(record).filter(|one| !one.evidence.is_empty()));
     }
     let is_vague = |one: &UnlinkedJson| one.evidence.iter().all(|one| one.same == SameWord::PartOfName);
-    probable.order_by_key(|one| (is_vague(one), one.evidence[0], std::cmp::Reverse(one.evidence.len())));
+    probable.sort_by_cached_key(|one| (is_vague(one), one.evidence[0], std::cmp::Reverse(one.evidence.len())));
     let (all, specific) = (probable.len(), probable.partition_point(|one| !is_vague(one)));
     probable.truncate(LISTED_MAX.min(specific + VAGUE_MAX));
 

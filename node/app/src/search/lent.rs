@@ -7,7 +7,6 @@ use allod_protocol::{
     model::{
         path::{FieldPath, Kind, Path},
         purpose::Purpose,
-        sorting::OrderBy,
         value::Type,
     },
     peer::relationship::Relationship,
@@ -69,7 +68,7 @@ impl LentSearch {
                 break;
             }
         }
-        found.order_by_key(|(length, _)| *length);
+        found.sort_by_key(|(length, _)| *length);
         let has_more = found.len() > skip.saturating_add(limit);
         let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
         let why = Why { purpose: self.purpose, reason: String::new() };

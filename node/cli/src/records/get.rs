@@ -11,7 +11,6 @@ use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
     path::{FieldPath, Kind},
     schema::Schema,
-    sorting::OrderBy,
     value::Type,
 };
 use clap::Args;
@@ -150,7 +149,7 @@ fn field_names(record: &RecordJson, most: usize) -> String {
         let mut known = schema.iter().flat_map(|schema| &schema.fields);
         known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
     };
-    names.order_by_key(place);
+    names.sort_by_cached_key(place);
     let all = names.len();
     let known = names.iter().filter(|name| place(name) < usize::MAX).count();
     names.truncate(if known > 0 { most.min(known) } else { most });

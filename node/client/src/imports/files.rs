@@ -19,7 +19,6 @@ use allod_formats::import::{
 };
 use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
-use allod_protocol::model::sorting::OrderBy;
 
 pub type Opened = Box<dyn Iterator<Item = InputFile> + Send>;
 
@@ -71,7 +70,7 @@ impl Unopened {
                         waiting.push((Self { path, name, is_named: false }, sort.is_dir().then(|| levels - 1)));
                     }
                 }
-                waiting[from..].order_by(|one, other| other.0.name.cmp(&one.0.name));
+                waiting[from..].sort_by(|one, other| other.0.name.cmp(&one.0.name));
             }
         })
     }

@@ -3,7 +3,6 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
-use allod_protocol::model::sorting::OrderBy;
 use itertools::Itertools;
 
 /// Requests, asks and doubts that the news names.
@@ -32,11 +31,11 @@ pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)
     all.requests += more.requests;
     all.proposing += more.proposing;
     all.deeds.extend(more.deeds);
-    all.deeds.order_by_key(|activity| Reverse(activity.did.at));
+    all.deeds.sort_by_key(|activity| Reverse(activity.did.at));
     all.deeds.truncate(DEEDS_MAX);
     more.due.iter_mut().for_each(|due| due.shard = Some(shard));
     all.due.extend(more.due);
-    all.due.order_by_key(|request| request.due);
+    all.due.sort_by_key(|request| request.due);
     all.due.truncate(NAMED);
     all.others += more.others;
     for (named, more) in [(&mut all.asks, more.asks), (&mut all.doubted, more.doubted)] {
@@ -64,7 +63,7 @@ pub fn downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<DownloadJson>
         known.more |= part.more || known.delete_for.len() > DUE_NAMED;
         known.delete_for.truncate(DUE_NAMED);
     }
-    all.order_by_key(|download| (download.delete_for.is_empty(), Reverse(download.at)));
+    all.sort_by_key(|download| (download.delete_for.is_empty(), Reverse(download.at)));
     all
 }
 

@@ -25,7 +25,6 @@ use allod_protocol::{
         path::Selector,
         purpose::Purpose,
         refusal::Code,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -266,7 +265,7 @@ impl Roster {
             self.new_numbers.extend(view.customer.clone());
         }
         // Small loans come first, so that a long column can't keep an address from being found.
-        view.loans.order_by_key(|loan| loan.records.len());
+        view.loans.sort_by_key(|loan| loan.records.len());
         let (mut purposes, mut words) = (Vec::<(Option<usize>, Timestamp)>::new(), Vec::new());
         for loan in &view.loans {
             let (place, ends) = (place(&loan.purpose), loan.ends.unwrap_or(Timestamp::NEVER));

@@ -13,7 +13,7 @@ use allod_app::{
 };
 use allod_protocol::{
     exchanges::rights::Request,
-    model::{id::RelationshipId, purpose::Purpose, sorting::OrderBy},
+    model::{id::RelationshipId, purpose::Purpose},
     peer::case::{Case, Shelf},
     sharing::{
         audit,
@@ -160,7 +160,7 @@ async fn whole_table(
         table.items.into_iter().map(move |one| ListedCustomerJson { shard: Some(shard), ..one })
     };
     let mut items = Vec::from_iter(tables.into_iter().flat_map(of_shard));
-    items.order_by_key(|one| (Reverse(one.last.as_ref().map(|last| last.at).or(one.since)), one.shard));
+    items.sort_by_key(|one| (Reverse(one.last.as_ref().map(|last| last.at).or(one.since)), one.shard));
     Ok(CustomerTableJson {
         next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
         purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
@@ -206,7 +206,7 @@ async fn own_order(
 fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
     const LOOKED_AT: usize = 100;
     let (mut waiting, mut systems) = (Task::run(WaitingPurges, tx)?, Vec::new());
-    waiting.order_by_key(|(_, since)| *since);
+    waiting.sort_by_key(|(_, since)| *since);
     for system in System::all(tx)? {
         for (person, _) in waiting.iter().take(LOOKED_AT) {
             if !system.has_followed(tx, *person)? {

@@ -10,10 +10,7 @@ use allod_messages::{
     locale::{Locale, time},
     plain, things,
 };
-use allod_protocol::model::{
-    sorting::{OrderBy, OrderedBy},
-    value::Type,
-};
+use allod_protocol::model::value::Type;
 use itertools::Itertools;
 
 /// Most columns of values. Customers choose what they lend, and the rarest things share one more column.
@@ -93,10 +90,10 @@ impl Sheet {
         let locale = &self.locale;
         let counts = self.rows.iter().flat_map(|(_, values)| values).counts_by(|(selector, _)| selector.as_str());
         let mut columns =
-            counts.keys().copied().ordered_by_key(|selector| (Reverse(counts[selector]), *selector)).collect_vec();
+            counts.keys().copied().sorted_by_key(|selector| (Reverse(counts[selector]), *selector)).collect_vec();
         let has_rest = columns.len() > COLUMNS_MAX;
         columns.truncate(COLUMNS_MAX);
-        columns.order_by_key(|selector| (!things::is_mine(selector), things::place(selector), *selector));
+        columns.sort_by_cached_key(|selector| (!things::is_mine(selector), things::place(selector), *selector));
         let delimiter = if locale.lang() == Lang::French { b';' } else { b',' };
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         let start = Vec::from("\u{feff}");

@@ -11,7 +11,7 @@ use allod_app::{
 };
 use allod_core::doctor::Check;
 use allod_protocol::{
-    model::{refusal::Refusal, sorting::OrderedBy},
+    model::refusal::Refusal,
     sharing::{mirror::DatabaseUrl, systems::MIRROR},
 };
 use itertools::Itertools;
@@ -58,7 +58,7 @@ async fn still_leaving(others: &Others) -> Vec<u8> {
         }
         tokio::time::sleep(LEAVING_PAUSE).await;
     }
-    leaving.into_iter().chain(others.missing()).ordered().dedup().collect()
+    leaving.into_iter().chain(others.missing()).sorted().dedup().collect()
 }
 
 async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJson> {

@@ -23,7 +23,6 @@ use allod_protocol::{
         limits::QUOTES_PER_SELLER_MAX,
         market::{Area, Category, IntentId},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::Value,
     },
@@ -166,7 +165,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
             break;
         }
     }
-    open.order_by_key(|(arrived, _)| *arrived);
+    open.sort_by_key(|(arrived, _)| *arrived);
     let numbers: HashMap<_, _> = sent.wishes.iter().map(|(number, brief)| (brief.id, *number)).collect();
     let following = api.kept::<BoardSync>();
     let number = |id| numbers.get(&id).copied().unwrap_or_else(|| following.boards().next_number());
@@ -218,7 +217,7 @@ fn select(
     let found = fitting.len();
     let is_ahead = |number: u64, after: u64| if wanted.is_newest_first { number < after } else { number > after };
     fitting.retain(|(number, ..)| after.is_none_or(|after| is_ahead(*number, after)));
-    fitting.order_by_key(|(number, ..)| if wanted.is_newest_first { u64::MAX - number } else { *number });
+    fitting.sort_by_key(|(number, ..)| if wanted.is_newest_first { u64::MAX - number } else { *number });
     let cursor = |number: u64| format!("{:x}.{number}", sent.run);
     let next = (fitting.len() > wanted.page.limit).then(|| cursor(fitting[wanted.page.limit - 1].0));
     fitting.truncate(wanted.page.limit);

@@ -20,10 +20,7 @@ use allod_core::{
 };
 use allod_protocol::{
     exchanges::offers::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf, Target},
-    model::{
-        market::{Board, BoardKind, BoxSecret, MarketAccess, MarketUrl, NamedBy, OfferId},
-        sorting::OrderBy,
-    },
+    model::market::{Board, BoardKind, BoxSecret, MarketAccess, MarketUrl, NamedBy, OfferId},
 };
 use futures::{StreamExt, stream};
 use tokio::{
@@ -138,7 +135,7 @@ impl Outbox {
             let own_box = boxes.iter().find(|(ours, _)| *ours == market).map(|(_, secret)| secret);
             calls.push((own_box.is_none(), self.post_at(api, api.markets().get(&market), own_box, postings)));
         }
-        calls.order_by_key(|(is_foreign, _)| *is_foreign);
+        calls.sort_by_key(|(is_foreign, _)| *is_foreign);
         let calls = Vec::from_iter(calls.into_iter().map(|(_, call)| call));
         let refusals: Vec<_> = stream::iter(calls).buffer_unordered(MARKETS_AT_ONCE).collect().await;
         refusals.into_iter().flatten().next()

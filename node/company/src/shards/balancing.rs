@@ -10,7 +10,6 @@ use allod_app::server::{Api, Reply, internal};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
 use allod_protocol::{
-    model::sorting::OrderBy,
     sharing::calls::{Find, Found, KeepAnswer},
     step::command,
 };
@@ -77,8 +76,9 @@ fn by_emptiness(call: &Call) -> Vec<u8> {
     let mut recent = locked(&recent.0);
     recent.take_if(|(since, _)| since.elapsed() >= COUNTED_FOR);
     let (_, given) = recent.get_or_insert_with(|| (Instant::now(), BTreeMap::new()));
-    members
-        .order_by_key(|member| member.row.notice.customers.saturating_add(*given.entry(member.row.shard).or_default()));
+    members.sort_by_cached_key(|member| {
+        member.row.notice.customers.saturating_add(*given.entry(member.row.shard).or_default())
+    });
     if let Some(first) = members.first() {
         *given.entry(first.row.shard).or_default() += 1;
     }

@@ -10,7 +10,6 @@ use allod_app::server::{
 use allod_client::{ANSWER_DEADLINE, lease, shards::Missing};
 use allod_core::failure::Failure;
 use allod_daemon::HasNode;
-use allod_protocol::model::sorting::OrderBy;
 use axum::{
     body::{Body, Bytes},
     extract::Request,
@@ -177,7 +176,7 @@ pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gath
             answer => answers.push((shard, answer?)),
         }
     }
-    away.order_by_key(|(shard, _)| *shard);
+    away.sort_by_key(|(shard, _)| *shard);
     if answers.is_empty() && !away.is_empty() {
         return Err(away.swap_remove(0).1);
     }

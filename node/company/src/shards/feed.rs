@@ -9,7 +9,7 @@ use std::time::Duration;
 use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
 use allod_core::{failure::Failure, system::reached};
 use allod_protocol::{
-    model::{refusal::Refusal, sorting::OrderBy},
+    model::refusal::Refusal,
     sharing::feed::positions::{Position, Positions},
 };
 use axum::{Json, response::IntoResponse};
@@ -72,7 +72,7 @@ async fn next_page(call: &Call, positions: &mut Positions, limit: usize) -> Outc
         items.extend(page.items);
     }
     // A shard that had a turn goes last, so that none starves if there are more shards than places on a page.
-    positions.0.order_by_key(|position| served.contains(&position.shard));
+    positions.0.sort_by_key(|position| served.contains(&position.shard));
     let owes = |shard: u8| positions.0.iter().any(|position| position.shard == shard && position.is_relisting);
     let owing = missing.iter().zip(refusals).find_map(|(shard, refused)| owes(*shard).then_some(refused));
     Ok((FeedJson { items, cursor: positions.to_string(), restarted, missing }, owing))

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use allod_api::{Items, OfferDelivery, OwnOfferJson, SellingJson};
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
+use itertools::Itertools;
 
 /// The most choosers that a view names, as on one shard.
 const CHOSEN_MAX: usize = 1_000;
@@ -11,7 +11,7 @@ const CHOSEN_MAX: usize = 1_000;
 /// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no shard is missing.
 pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
     let mut all = Vec::<OwnOfferJson>::new();
-    for view in views.into_iter().ordered_by(|one, other| one.offer.cmp(&other.offer)) {
+    for view in views.into_iter().sorted_by(|one, other| one.offer.cmp(&other.offer)) {
         match all.last_mut().filter(|known| known.offer == view.offer) {
             Some(known) => join(known, view),
             None => all.push(view),
@@ -21,7 +21,7 @@ pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> 
         // The followers of a missing shard may still hold it.
         offer.state = OfferDelivery::Queued.into();
     }
-    all.order_by_key(|offer| offer.issued_ms);
+    all.sort_by_key(|offer| offer.issued_ms);
     all
 }
 
@@ -38,7 +38,7 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     // A program gets no times, so for it they stay newest first within each shard.
     if known.choices.len() == known.chosen_by.len() {
         let both = known.choices.drain(..).zip(known.chosen_by.drain(..));
-        (known.choices, known.chosen_by) = both.ordered_by_key(|(choice, _)| Reverse(choice.at)).unzip();
+        (known.choices, known.chosen_by) = both.sorted_by_key(|(choice, _)| Reverse(choice.at)).unzip();
     }
     known.choices.truncate(CHOSEN_MAX);
     known.chosen_by.truncate(CHOSEN_MAX);
@@ -48,7 +48,7 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
 pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> Items<OwnOfferJson> {
     let has_more = pages.iter().any(|page| page.next.is_some());
     let mut items = merged(pages.into_iter().flat_map(|page| page.items), is_whole);
-    items.order_by_key(|offer| Reverse(offer.issued_ms));
+    items.sort_by_key(|offer| Reverse(offer.issued_ms));
     let (count, last) = (items.len(), items.iter().take(limit).next_back().and_then(|offer| offer.issued_ms));
     items.retain(|offer| offer.issued_ms >= last);
     Items { next: last.filter(|_| has_more || items.len() < count).map(|at| at.to_string()), items }

@@ -8,7 +8,6 @@ mod series;
 #[cfg(test)]
 mod tests;
 
-use allod_protocol::model::sorting::OrderBy;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -75,7 +74,7 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
             found.extend((late <= MISSED_DAYS.max(series.rhythm.slack())).then(|| contract(&series)).flatten());
         }
     }
-    found.order_by(|one, other| (one.next, &one.key, &one.payments).cmp(&(other.next, &other.key, &other.payments)));
+    found.sort_by(|one, other| (one.next, &one.key, &one.payments).cmp(&(other.next, &other.key, &other.payments)));
     found
 }
 

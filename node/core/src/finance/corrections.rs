@@ -15,7 +15,6 @@ use allod_formats::{
     import::mail::{key, short_key},
     payee::Payee,
 };
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
@@ -102,7 +101,7 @@ impl Corrections {
     /// Replays corrections, which may be given in any order.
     #[must_use]
     pub fn of(mut all: Vec<Correction>) -> Self {
-        all.order_by(|one, other| (one.at, &one.id).cmp(&(other.at, &other.id)));
+        all.sort_by(|one, other| (one.at, &one.id).cmp(&(other.at, &other.id)));
         let mut this = Self::default();
         for (at, correction) in all.iter().enumerate() {
             let keys = correction.keys.iter().map(|key| (key, false));
@@ -184,7 +183,7 @@ impl Corrections {
     /// The corrections of the companies with these keys and `c-` ids, the newest first.
     pub fn made_about<'i>(&self, ids: impl Iterator<Item = &'i str>) -> Vec<Correction> {
         let made = ids.filter_map(|id| self.about(id)).flat_map(|said| &said.made_by);
-        made.ordered().rev().dedup().map(|at| self.all[*at].clone()).collect()
+        made.sorted().rev().dedup().map(|at| self.all[*at].clone()).collect()
     }
 
     /// The name that the person gave to the company with this name, or else the name itself.

@@ -8,7 +8,6 @@ use allod_formats::payee::{
     category::{OTHER, TRANSFERS},
     means::Means,
 };
-use allod_protocol::model::sorting::OrderBy;
 use rust_decimal::Decimal;
 
 use super::{
@@ -65,7 +64,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             .filter(|place| one.company.as_ref().is_none_or(|company| all[*place].is_from(company)))
             .collect();
         let amount = one.payment.amount;
-        earlier.order_by_key(|place| (left[*place] != amount, left[*place] < amount, std::cmp::Reverse(*place)));
+        earlier.sort_by_key(|place| (left[*place] != amount, left[*place] < amount, std::cmp::Reverse(*place)));
         let is_store = |best: usize| all[best].payment.category == SHOPPING && !label::is_marketplace(&payee.key);
         let fits = |best: &usize| match one.label.is_refund {
             _ if is_sure => true,

@@ -10,7 +10,7 @@ mod year;
 
 use allod_formats::offer::{Amount, HourRange};
 use allod_protocol::{
-    model::{sorting::OrderedBy, value::Decimal},
+    model::value::Decimal,
     wire::offer::{Hours, Price},
 };
 use itertools::Itertools;
@@ -106,7 +106,7 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
     };
     let rates: Vec<_> = price.rates.iter().map(|rate| (rate, ranges(rate.hours))).collect();
     let ends = rates.iter().flat_map(|(_, ranges)| ranges).flat_map(|range| [range.from_minute, range.to_minute]);
-    let cuts = ends.filter(|minute| *minute < DAY_MINUTES).chain([0, DAY_MINUTES]).ordered().dedup();
+    let cuts = ends.filter(|minute| *minute < DAY_MINUTES).chain([0, DAY_MINUTES]).sorted().dedup();
     let band = |(weekday, (from, to)): (usize, (u16, u16))| {
         let applies = |days: u8, ranges: &[HourRange]| {
             days & (1 << weekday) != 0 && ranges.iter().any(|range| range.covers(from))

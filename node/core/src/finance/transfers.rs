@@ -7,7 +7,6 @@ use allod_formats::payee::{
     category::{OTHER, TRANSFERS},
     means::Means,
 };
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -47,7 +46,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         let (debit, arrival) = (&all[at], arrivals.get(&at));
         let is_it = |card: &Card| arrival == Some(&card.ledger) || !card.marks.is_disjoint(&debit.label.marks);
         let mut fitting =
-            cards.iter_mut().filter(|card| card.may_be_repaid_by(debit)).ordered_by_key(|card| !is_it(card));
+            cards.iter_mut().filter(|card| card.may_be_repaid_by(debit)).sorted_by_cached_key(|card| !is_it(card));
         let (day, amount) = (debit.payment.day, debit.payment.amount);
         let is_repaid = fitting.any(|card| {
             let is_known = is_it(card);
@@ -73,7 +72,7 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     }
     let debits = all.iter().positions(|one| !one.is_credit && one.company.is_none());
     // Known transfers are matched first, so that a purchase of the same amount can't take their credit.
-    let debits = debits.ordered_by_key(|at| all[*at].role == Role::Spent);
+    let debits = debits.sorted_by_key(|at| all[*at].role == Role::Spent);
     let mut arrivals = BTreeMap::new();
     for at in debits {
         let debit = &all[at];

@@ -9,7 +9,8 @@ use std::{
 };
 
 use allod_platform::process::resident_bytes;
-use allod_protocol::model::{path::Kind, schema::Schema, sorting::OrderedBy, value::Type};
+use allod_protocol::model::{path::Kind, schema::Schema, value::Type};
+use itertools::Itertools;
 use rusqlite::{
     Connection,
     functions::{Aggregate, Context, FunctionFlags},
@@ -93,8 +94,8 @@ impl Index {
         for field in known.filter(|field| named.contains(field)) {
             is_text.entry(field).or_default();
         }
-        let named_first = is_text.keys().ordered_by_key(|column| !named.contains(column));
-        let columns: Vec<&String> = named_first.take(COLUMNS_MAX).ordered().collect();
+        let named_first = is_text.keys().sorted_by_key(|column| !named.contains(column));
+        let columns: Vec<&String> = named_first.take(COLUMNS_MAX).sorted().collect();
         // Names of kinds and fields hold no quotation marks.
         let declare = |column: &&String| format!(", \"{column}\"{}", if is_text[*column] { " TEXT" } else { "" });
         let declared: String = columns.iter().map(declare).collect();

@@ -18,11 +18,7 @@ use allod_messages::{
     locale::Locale,
 };
 use allod_protocol::{
-    model::{
-        path::FieldPath,
-        sorting::{OrderBy, OrderedBy},
-        value::Value,
-    },
+    model::{path::FieldPath, value::Value},
     sharing::summary::{Renew, Summary},
 };
 use itertools::Itertools;
@@ -107,7 +103,7 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
         let amount = locale.money(contract.price, &contract.currency);
         locale.text(msg!(id, name, amount, every, day = contract.next.to_string()))
     };
-    books.contracts.iter().ordered_by_key(|contract| Reverse(contract.yearly())).map(item).collect()
+    books.contracts.iter().sorted_by_cached_key(|contract| Reverse(contract.yearly())).map(item).collect()
 }
 
 /// The months that have payments, newest first.
@@ -129,7 +125,7 @@ fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
 fn categories(locale: &Locale, books: &Books, first: Date) -> Vec<String> {
     let filter = Filter::of(Flow::Spending, first..=first.last_of_month());
     let mut totals = books.totals(&filter, Step::Whole, Group::Category);
-    totals.order_by_key(|total| Reverse(total.amount));
+    totals.sort_by_key(|total| Reverse(total.amount));
     let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
     totals.iter().map(|total| format!("{} {}", name(total), money(locale, total))).collect()
 }

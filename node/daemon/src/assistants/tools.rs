@@ -28,7 +28,6 @@ use allod_protocol::{
         path::{FieldPath, Path, Selector},
         purpose::Purpose,
         refusal::Code,
-        sorting::OrderBy,
     },
     record::SOURCE_TYPED,
     sharing::{
@@ -185,7 +184,7 @@ impl Caller {
         let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
         // Fields that are not lent go first, so the engine refuses them before any other field counts as read.
-        paths.order_by_key(|path| loan(path).is_some());
+        paths.sort_by_cached_key(|path| loan(path).is_some());
         let mut values = Vec::new();
         for path in paths {
             let why = loan(&path).map_or_else(Why::default, |loan| {

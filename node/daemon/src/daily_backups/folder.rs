@@ -11,7 +11,7 @@ use std::{
 
 use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_home::{backup::BackupFile, disk_space::Space};
-use allod_protocol::model::{sorting::OrderBy, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
 pub const DAY: Duration = Duration::from_secs(86_400);
@@ -48,7 +48,7 @@ impl Folder {
             let entry = entry?;
             all.extend(entry.file_name().to_str().and_then(time).map(|at| SavedBackup { file: entry.path(), at }));
         }
-        all.order_by_key(|saved| std::cmp::Reverse(saved.at));
+        all.sort_by_key(|saved| std::cmp::Reverse(saved.at));
         Ok(all)
     }
 

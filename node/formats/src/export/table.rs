@@ -5,7 +5,7 @@ use std::{
     io::{self, Write},
 };
 
-use allod_protocol::model::{path::Kind, schema::Schema, sorting::OrderBy};
+use allod_protocol::model::{path::Kind, schema::Schema};
 use serde_json::Value as Json;
 
 use super::texts;
@@ -38,7 +38,7 @@ impl Table {
         out.write_all("\u{feff}".as_bytes())?;
         let rank = |name: &str| self.schema?.fields.iter().position(|field| field.name.as_str() == name);
         let mut columns: Vec<(&str, usize)> = self.columns.iter().map(|(name, place)| (&**name, *place)).collect();
-        columns.order_by_key(|(name, _)| (rank(name).unwrap_or(usize::MAX), *name));
+        columns.sort_by_cached_key(|(name, _)| (rank(name).unwrap_or(usize::MAX), *name));
         let mut csv = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
         csv.write_record(["id"].into_iter().chain(columns.iter().map(|(name, _)| *name)))?;
         for (id, row) in &self.rows {

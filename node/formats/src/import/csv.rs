@@ -26,7 +26,7 @@ mod signs;
 mod table;
 pub(crate) mod understood;
 
-use allod_protocol::model::{path::Kind, schema::Schema, sorting::OrderBy};
+use allod_protocol::model::{path::Kind, schema::Schema};
 use csv::StringRecord;
 
 use self::{
@@ -203,7 +203,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     for (line, _) in (first_line..).zip(text.lines()).filter(|(_, line)| line.contains(BROKEN)) {
         collected.skip(Position::Line(line), Reason::BrokenLetter {});
     }
-    collected.skipped.order_by_key(|skipped| match skipped.place {
+    collected.skipped.sort_by_key(|skipped| match skipped.place {
         Position::Line(line) => line,
         _ => u64::MAX,
     });

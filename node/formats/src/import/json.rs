@@ -18,7 +18,6 @@ use allod_protocol::{
         limits::{FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, VALUE_MAX_BYTES},
         path::{FieldName, ID_FIELD, Kind, RecordPath},
         schema::{Field, Schema},
-        sorting::OrderBy,
         value::{Scalar, Type, Value, ValueError},
     },
     sharing::gift::SOURCE_PREFIX,
@@ -124,7 +123,7 @@ impl<'t> Reader<'t, '_> {
         for item in items {
             let mut lists = Vec::new();
             let is_wrapping = self.lists(item, "", is_whole_file, &mut lists)?;
-            lists.order_by_key(|list| (list.fits, list.bytes));
+            lists.sort_by_key(|list| (list.fits, list.bytes));
             let Some(best) = lists.last() else {
                 self.item(item)?;
                 continue;

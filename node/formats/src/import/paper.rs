@@ -17,7 +17,6 @@ use std::path::Path;
 
 use allod_protocol::model::{
     path::{FieldName, RecordPath},
-    sorting::OrderBy,
     value::{Date, Decimal, Scalar, Value},
 };
 use serde::{Deserialize, Serialize};
@@ -243,7 +242,7 @@ impl Reading {
         // No sum of amounts below 10^15 overflows.
         let money = |amount: &Decimal| amount.millionths().is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21));
         self.discounts.retain(|(until, amount)| day(until) && money(amount));
-        self.discounts.order_by_key(|(until, _)| *until);
+        self.discounts.sort_by_key(|(until, _)| *until);
         self.discounts.dedup_by_key(|(until, _)| *until);
         self.discounts.truncate(DISCOUNTS_MAX);
         Self {

@@ -5,7 +5,6 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
 use allod_core::finance::{days_between, row};
 use allod_formats::import::health::KIND;
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
@@ -94,7 +93,7 @@ impl<'s> Series<'s> {
     fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
         let parts = sums.iter().into_group_map_by(|sum| (sum.unit.as_str(), group(sum)));
         let all = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums });
-        all.ordered_by_key(|series| (Reverse(series.count()), series.unit, series.group)).collect()
+        all.sorted_by_cached_key(|series| (Reverse(series.count()), series.unit, series.group)).collect()
     }
 
     pub fn count(&self) -> u64 {
@@ -123,7 +122,7 @@ impl<'s> Series<'s> {
     pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
         let later = self.sums.iter().filter(|sum| day(&sum.from) >= since);
         let totals = later.map(|sum| (sum.group.as_str(), number(&sum.value))).into_grouping_map().sum();
-        totals.into_iter().ordered_by_key(|&(group, total)| (Reverse(total), group)).collect()
+        totals.into_iter().sorted_by_key(|&(group, total)| (Reverse(total), group)).collect()
     }
 }
 

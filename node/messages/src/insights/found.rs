@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use allod_api::ContractJson;
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
@@ -25,7 +24,7 @@ pub struct Found<'c> {
 impl<'c> Found<'c> {
     pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
         let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.is_running()).collect();
-        contracts.order_by_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
+        contracts.sort_by_cached_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
         (!contracts.is_empty()).then_some(Self { locale, contracts })
     }
 
@@ -47,7 +46,7 @@ impl<'c> Found<'c> {
     /// Those whose price rose, the latest first, each with the sentence that says so.
     pub fn risen(&self) -> Vec<(&'c ContractJson, String)> {
         let risen = self.contracts.iter().filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
-        let latest = risen.ordered_by_key(|contract| Reverse(&contract.since));
+        let latest = risen.sorted_by_key(|contract| Reverse(&contract.since));
         latest.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).take(NAMED).collect()
     }
 

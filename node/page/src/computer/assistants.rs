@@ -12,7 +12,7 @@ use allod_api::{
 use allod_formats::time_text;
 use allod_messages::{assistants::setup::snippets, things::selector_label};
 use allod_protocol::{
-    model::{sorting::OrderedBy, time::Timestamp},
+    model::time::Timestamp,
     step::command::{AskState, GrantState},
 };
 use futures::future::try_join_all;
@@ -60,7 +60,7 @@ impl Week {
         let reads = context.all(ListUses::new().peer(&agent.id).since(time_text::now().before(WEEK))).await?;
         let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
-        let has = grants.iter().flat_map(|grant| &grant.selectors).ordered().dedup().cloned().collect();
+        let has = grants.iter().flat_map(|grant| &grant.selectors).sorted().dedup().cloned().collect();
         Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
     }
 
@@ -91,7 +91,7 @@ impl Week {
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " (soft(reason)) }))
         };
-        asks.iter().filter_map(line).ordered_by_key(|(at, _)| Reverse(*at)).collect()
+        asks.iter().filter_map(line).sorted_by_key(|(at, _)| Reverse(*at)).collect()
     }
 }
 

@@ -12,7 +12,6 @@ use allod_messages::{
     bills::{Worded, as_taken, id_of},
     things::parts,
 };
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -45,7 +44,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
     let is_waiting = wanted.has("waiting") && waiting > 0;
     all.retain(|one| (!is_due || one.state == BillState::Due) && (!is_waiting || one.waiting));
     if is_due {
-        all.order_by_key(DocumentJson::due_day);
+        all.sort_by_cached_key(DocumentJson::due_day);
     }
     let is_narrowed = is_due || is_waiting || wanted.has("q") || wanted.has("company");
     let count = all.len();
@@ -353,7 +352,7 @@ async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult
 /// that a stranger can neither pass for it nor push its bills out of sight.
 pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageError> {
     let mut all = context.items_if_any(ListDocuments::new().company(id)).await?;
-    all.order_by_key(|one| (is_only_claimed(one), one.state != BillState::Due));
+    all.sort_by_cached_key(|one| (is_only_claimed(one), one.state != BillState::Due));
     let (own, claimed) = all.split_at(all.partition_point(|one| !is_only_claimed(one)));
     let first = |part: &[DocumentJson]| document_list(&part[..part.len().min(OF_COMPANY_SHOWN)]);
     Ok(html! {

@@ -15,7 +15,6 @@ mod usage;
 mod visits;
 
 use allod_api::{CancelChoice, CloseWish, ListWishes, SetFields, SetItemJson, ShowWish, YEARLY_KWH};
-use allod_protocol::model::sorting::OrderBy;
 use maud::html;
 
 use self::parts::{category_and_end, path, standing};
@@ -42,7 +41,7 @@ pub fn routes() -> Routes {
 
 async fn all(context: PageContext) -> PageResult {
     let mut wishes = context.items(ListWishes::new()).await?;
-    wishes.order_by_key(|wish| !wish.is_open());
+    wishes.sort_by_key(|wish| !wish.is_open());
     let open = wishes.iter().filter(|wish| wish.is_open()).count();
     context.screen(Tab::Buy, "page-place-buy").show(html! {
         (heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))

@@ -22,7 +22,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::things::{is_mine, selector_label, yours};
-use allod_protocol::model::{sorting::OrderBy, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
 use self::{suggestions::suggestions, told::Told};
@@ -194,7 +194,7 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[RequestJ
 /// Answers a question such as "Who has my address?" from loans, notes and evidence together.
 pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let mut all = listed(context, ListCompanies::new().has(what)).await?;
-    all.order_by_key(|one| sure_count(one) == 0);
+    all.sort_by_cached_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
     let lent = Lent::all(context).await?;
     let (mut others, recipients) = (lent.having(|it| answers(it, what)), lent.recipients(|it| answers(it, what)));
@@ -257,7 +257,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
     let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
     let mut new: Vec<_> = all.iter().filter(|one| time(&one.first).is_some_and(is_recent)).collect();
-    new.order_by_key(|one| Reverse(&one.first));
+    new.sort_by_key(|one| Reverse(&one.first));
     let several = msg!("page-register-news", count = new.len());
     // The notification names no company. Others may see it, and a clinic's name would reveal too much.
     let notice = say_text(several.clone()) + ".";

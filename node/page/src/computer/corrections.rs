@@ -10,7 +10,6 @@ use allod_formats::payee::{
     key,
 };
 use allod_messages::{Message, corrections::category_name};
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use super::places::payee_link;
@@ -84,7 +83,7 @@ pub fn category_options() -> Markup {
 /// Renders an `option` for each topic, and then one for each of `others`.
 fn options(others: &[&'static str]) -> Markup {
     let mut topics = ALL;
-    topics.order_by_key(|category| key(&category_name(&locale(), category)));
+    topics.sort_by_cached_key(|category| key(&category_name(&locale(), category)));
     html! { @for category in topics.iter().chain(others) { (option(category)) } }
 }
 

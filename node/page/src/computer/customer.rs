@@ -25,10 +25,7 @@ use allod_messages::{
     rights,
     things::{self, kind_label, of_fields, parts},
 };
-use allod_protocol::{
-    model::sorting::OrderedBy,
-    step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via},
-};
+use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
 use axum::response::Response;
 use itertools::Itertools;
 use maud::{Markup, html};
@@ -428,7 +425,7 @@ fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
             section.part #given {
                 (subheading("page-serve-gives"))
                 (ledger(shown, |grant| html! {
-                    @let kinds = grant.selectors.iter().map(|selector| parts(selector).0).ordered().dedup();
+                    @let kinds = grant.selectors.iter().map(|selector| parts(selector).0).sorted().dedup();
                     @let kinds = all_names(kinds.map(|kind| kind_label(&locale(), kind)));
                     div.row {
                         span { (kinds) }

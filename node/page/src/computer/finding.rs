@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_client::{ClientError, imports::survey::send_survey};
 use allod_core::country;
-use allod_protocol::model::{refusal::Code, sorting::OrderBy};
+use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
 use itertools::Itertools;
 use maud::{Render, html};
@@ -86,7 +86,7 @@ async fn found(context: PageContext) -> PageResult {
     let count = paid.len() + writing.len();
     // A company with a note of the user is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == [KnownBy::Mail]);
-    writing.order_by_key(|one| Reverse(one.mails()));
+    writing.sort_by_cached_key(|one| Reverse(one.mails()));
     let shown = context.paged(&writing);
     let people = locked(&context.page.kept::<LastUpload>().people).clone();
     let title = say_text(msg!("page-found-companies", count));

@@ -14,7 +14,6 @@ use allod_api::{
 use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
 use allod_messages::{Facts, skipped, things};
-use allod_protocol::model::sorting::OrderedBy;
 use axum::{
     body::Bytes,
     extract::{DefaultBodyLimit, Request},
@@ -321,7 +320,7 @@ async fn held(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
     let all = waiting(&outcomes);
     let Some(first) = all.first() else { return Ok(go("/import")) };
-    let peers = all.iter().flat_map(|held| &held.peers).copied().ordered().dedup().collect_vec();
+    let peers = all.iter().flat_map(|held| &held.peers).copied().sorted().dedup().collect_vec();
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(about_peers("page-held-title", &peers), msg!("page-held-lead", file = first.file)))

@@ -9,7 +9,7 @@ use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, Pending, Typed};
 use allod_core::finance::days_between;
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
+use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use maud::{Markup, Render, html};
 use serde::de::DeserializeOwned;
@@ -78,7 +78,7 @@ pub(super) enum Urgency {
 
 /// Orders items by deadline, and then by money. Equal items keep the order of their source.
 pub(super) fn order(items: &mut [Item], today: Date) {
-    items.order_by_key(|item| {
+    items.sort_by_cached_key(|item| {
         let (deadline, cents) = item.stakes();
         (item.urgency(today), deadline.unwrap_or(Date::MAX), Reverse(cents), item.rank)
     });
@@ -89,7 +89,7 @@ pub fn in_turns<'t, T>(all: impl IntoIterator<Item = &'t T>, sender: impl Fn(&T)
     let mut turns = HashMap::<&str, usize>::new();
     let numbered =
         all.into_iter().map(|one| (*turns.entry(sender(one)).and_modify(|turn| *turn += 1).or_default(), one));
-    numbered.ordered_by_key(|(turn, _)| *turn).map(|(_, one)| one).collect()
+    numbered.sorted_by_key(|(turn, _)| *turn).map(|(_, one)| one).collect()
 }
 
 /// One item of Today.

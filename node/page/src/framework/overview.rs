@@ -7,10 +7,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadLatest};
 use allod_messages::things::texts;
-use allod_protocol::{
-    model::sorting::OrderBy,
-    step::command::{AskState, PeerState},
-};
+use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
 use super::{context::PageContext, frame::PageError};
@@ -131,7 +128,7 @@ impl Overview {
             self.add(context, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.
-        self.latest.order_by_key(|entry| std::cmp::Reverse(entry.at));
+        self.latest.sort_by_key(|entry| std::cmp::Reverse(entry.at));
         self.latest.truncate(LATEST);
         Ok(self)
     }

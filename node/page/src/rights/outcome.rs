@@ -13,11 +13,7 @@ use allod_messages::{
 };
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
-    model::{
-        limits::SELECTORS_MAX,
-        path::Selector,
-        sorting::{OrderBy, OrderedBy},
-    },
+    model::{limits::SELECTORS_MAX, path::Selector},
     record::labels::THEIR_LABELS,
     step::command::PeerState,
     wire::body::NodeKind,
@@ -167,7 +163,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
     let (annexes, mut records): (Vec<_>, Vec<_>) = values
         .chunk_by(|one, next| record_of(one) == record_of(next))
         .partition(|fields| is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY);
-    records.order_by_key(|fields| kind_of(fields) == LENT_COPY);
+    records.sort_by_cached_key(|fields| kind_of(fields) == LENT_COPY);
     html! {
         @if !concluded.is_empty() {
             section.part {
@@ -204,7 +200,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                                 a.end href=(correct_path(peer, record)) { (say("page-answer-wrong")) }
                             }
                         }
-                        @for one in shown.ordered_by_key(|one| things::place(&one.path)) {
+                        @for one in shown.sorted_by_cached_key(|one| things::place(&one.path)) {
                             p {
                                 (bdi(&field_label(&locale(), original, parts(&one.path).2))) " "
                                 mark.yours { (bdi(&written(one))) }

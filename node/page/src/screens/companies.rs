@@ -7,10 +7,7 @@ use allod_api::{
     RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
 };
 use allod_messages::things::{self, Thing, gather, of_fields, of_selectors};
-use allod_protocol::{
-    model::sorting::OrderBy,
-    step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed},
-};
+use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -65,7 +62,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     let lent_to = holdings.len() - others.peers.iter().filter(|peer| holdings.contains_key(*peer)).count();
     let known = names.len() + others.known;
     names.retain(|name| name.to_lowercase().contains(&words));
-    names.order_by_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
+    names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&context, context.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, HashMap};
 use allod_api::{ACCOUNT_SEPARATOR, Subtype};
 use allod_app::server::rows::Row;
 use allod_core::finance::{days_between, row::compact};
-use allod_protocol::model::{codec::Coded, sorting::OrderBy};
+use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -58,7 +58,7 @@ pub struct Debt {
 impl Debt {
     /// `by_word` names the papers that the person joined to it.
     fn of(mut papers: Vec<Document>, by_word: &dyn Fn(&Document) -> bool) -> Self {
-        papers.order_by_key(|paper| (paper.day(), follows(paper), paper.received));
+        papers.sort_by_cached_key(|paper| (paper.day(), follows(paper), paper.received));
         let (lead, owed) = balance(&papers, by_word);
         let marked = papers.iter().rposition(|paper| !paper.paid_by.is_empty());
         let marked = marked.map(|last| balance(&papers[..=last], by_word).1.unwrap_or_default());
@@ -149,7 +149,7 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
 pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
     let mut order =
         Vec::from_iter((0..documents.len()).filter(|at| [BILL, CREDIT_NOTE].contains(&&*documents[*at].category)));
-    order.order_by_key(|at| (follows(&documents[*at]), documents[*at].day(), documents[*at].received));
+    order.sort_by_cached_key(|at| (follows(&documents[*at]), documents[*at].day(), documents[*at].received));
     let mut first = Vec::from_iter(0..documents.len());
     let mut earlier = HashMap::<(String, String), Vec<usize>>::new();
     for at in order {
@@ -232,7 +232,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
         (0..debts.len())
             .filter(|at| debts[*at].owed.is_some() && [BILL, CREDIT_NOTE].contains(&&*debts[*at].bill.category)),
     );
-    order.order_by_key(|at| (follows(&debts[*at].bill), debts[*at].since, debts[*at].bill.received));
+    order.sort_by_cached_key(|at| (follows(&debts[*at].bill), debts[*at].since, debts[*at].bill.received));
     let (mut likely, mut earlier) = (vec![None; debts.len()], HashMap::<String, Vec<usize>>::new());
     for at in order {
         let paper = &debts[at].bill;

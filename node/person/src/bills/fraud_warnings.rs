@@ -8,7 +8,6 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::{BillWarning, Subtype, is_shared_sender};
 use allod_core::finance::row::compact;
-use allod_protocol::model::sorting::OrderBy;
 use rust_decimal::Decimal;
 
 use super::{
@@ -65,7 +64,7 @@ impl<'h> History<'h> {
         let mut history = Self { paid, confirmations, first, by_company, trusted, filed, answered };
         let mut bills: Vec<&Document> =
             debts.iter().flat_map(|debt| &debt.papers).filter(|one| one.category != OTHER).collect();
-        bills.order_by_key(|bill| bill.received);
+        bills.sort_by_key(|bill| bill.received);
         for bill in bills {
             match bill.origin {
                 Origin::Mail(_) | Origin::Shop(_) if !history.first.contains_key(&bill.issuer()) => {

@@ -6,7 +6,6 @@
 use std::collections::{HashMap, HashSet};
 
 use allod_core::finance::days_between;
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -204,7 +203,7 @@ pub fn match_payments<'d>(
             claims.extend((!is_found || !is_denied(debt, by.debit)).then_some(((rank, by.debit.day, place), by)));
         }
     }
-    claims.order_by_key(|(rank, _)| *rank);
+    claims.sort_by_key(|(rank, _)| *rank);
     let (mut guesses, sure): (Vec<_>, Vec<_>) =
         claims.into_iter().map(|((.., place), by)| (place, by)).partition(|(_, by)| by.is_guess);
     let (mut accounts, mut used) = (vec![Account::default(); debts.len()], HashMap::<&str, Decimal>::new());
@@ -238,7 +237,7 @@ pub fn match_payments<'d>(
         }
     }
     for place in
-        (0..debts.len()).filter(|place| standings[*place] != Standing::Rival).ordered_by_key(|place| standings[*place])
+        (0..debts.len()).filter(|place| standings[*place] != Standing::Rival).sorted_by_key(|place| standings[*place])
     {
         let (debt, account) = (&debts[place], &mut accounts[place]);
         let is_begun = debt.marked.is_some() || !account.payments.is_empty();
@@ -270,7 +269,7 @@ pub fn match_payments<'d>(
             account.guess = Some(by);
         }
     }
-    accounts.iter_mut().for_each(|account| account.payments.order_by_key(|(by, _)| by.debit.day));
+    accounts.iter_mut().for_each(|account| account.payments.sort_by_key(|(by, _)| by.debit.day));
     accounts
 }
 

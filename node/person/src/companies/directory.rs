@@ -8,7 +8,6 @@ use std::collections::HashMap;
 use allod_api::ListedCompanyJson;
 use allod_core::country;
 use allod_formats::import::mail::key;
-use allod_protocol::model::sorting::OrderedBy;
 use axum::http::Uri;
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
@@ -51,9 +50,10 @@ impl Directory {
         let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
         let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
         let whole = words.concat();
-        let found = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).ordered_by_key(|(_, keys)| {
-            (!keys.contains(&whole), !keys[0].starts_with(&whole), !fits(&keys[0]), keys[0].len())
-        });
+        let found =
+            self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).sorted_by_cached_key(|(_, keys)| {
+                (!keys.contains(&whole), !keys[0].starts_with(&whole), !fits(&keys[0]), keys[0].len())
+            });
         found.map(|(listed, _)| listed).collect()
     }
 

@@ -15,7 +15,6 @@ use allod_protocol::{
     model::{
         id::RelationshipId,
         refusal::{Code, Refusal},
-        sorting::{OrderBy, OrderedBy},
     },
     step::command::{GrantState, GrantView, NodeKind, PeerState},
 };
@@ -105,7 +104,7 @@ pub async fn having(api: &Api, what: &str) -> Reply<Vec<CompanyJson>> {
     let mut companies = described(api, &entries).await?;
     companies.iter_mut().for_each(|company| company.holds.retain(|hold| things::answers(&hold.what, what)));
     companies.retain(|company| !company.holds.is_empty());
-    companies.order_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
+    companies.sort_by_cached_key(|company| !company.holds.iter().any(|hold| hold.sure));
     Ok(companies)
 }
 
@@ -221,5 +220,5 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
         }
     }
     found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
-    found.into_iter().ordered_by_key(|hold| !hold.sure).unique_by(|hold| hold.what.clone()).collect()
+    found.into_iter().sorted_by_cached_key(|hold| !hold.sure).unique_by(|hold| hold.what.clone()).collect()
 }

@@ -11,7 +11,7 @@ use allod_app::{
 };
 use allod_core::finance::Books;
 use allod_protocol::{
-    model::{id::RelationshipId, sorting::OrderedBy},
+    model::id::RelationshipId,
     step::{
         command,
         command::{GrantView, PeerView},
@@ -34,7 +34,7 @@ pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
     let shared = books.derived(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
-    Ok(cache.peers.values().ordered_by_key(|peer| &peer.peer).cloned().collect())
+    Ok(cache.peers.values().sorted_by_key(|peer| &peer.peer).cloned().collect())
 }
 
 /// All grants that the person gave, in any state.

@@ -1,7 +1,7 @@
 //! The recipient of letters to a company, as the person confirmed it or else as Allod guesses it.
 
 use allod_api::{SenderClaimJson, Who};
-use allod_protocol::model::sorting::OrderedBy;
+use itertools::Itertools;
 
 use super::{directory::Match, register::Entry};
 use crate::non_empty;
@@ -30,7 +30,7 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
         _ if who.is_reachable() => {}
         ([_, _, ..], _) => {
             // The order must not depend on who sends most.
-            let claims = entry.senders.iter().ordered_by_key(|one| &one.sender);
+            let claims = entry.senders.iter().sorted_by_key(|one| &one.sender);
             who.claims = claims
                 .map(|one| SenderClaimJson { sender: one.sender.clone(), email: non_empty(&one.reply) })
                 .collect();

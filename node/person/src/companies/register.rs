@@ -26,12 +26,9 @@ use allod_formats::{
     import::mail::{Sender, key, label},
     payee::brands,
 };
-use allod_protocol::{
-    model::sorting::OrderBy,
-    step::{
-        command,
-        command::{NodeKind, PeerState, PeerView},
-    },
+use allod_protocol::step::{
+    command,
+    command::{NodeKind, PeerState, PeerView},
 };
 use itertools::Itertools;
 use tokio::sync::Mutex;
@@ -60,7 +57,7 @@ impl CachedSources {
         let records = StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction());
         let (mut senders, typed): (Vec<Sender>, _) =
             records.map(|record| record.sender().ok_or(record)).partition_result();
-        senders.order_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
+        senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
         Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(PayeeSummary::all) }))
     }
 }

@@ -25,10 +25,11 @@ use allod_formats::{
     text::plain,
 };
 use allod_protocol::{
-    model::{sorting::OrderedBy, value::Value},
+    model::value::Value,
     operations::view,
     step::command::{self, Input, SetItem},
 };
+use itertools::Itertools;
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
@@ -52,7 +53,7 @@ impl StoredRecord {
             path: record.record.to_string(),
             fields: record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
         });
-        Ok(all.ordered_by(|one, other| one.path.cmp(&other.path)).collect())
+        Ok(all.sorted_by(|one, other| one.path.cmp(&other.path)).collect())
     }
 
     pub fn text(&self, name: &str) -> Option<String> {

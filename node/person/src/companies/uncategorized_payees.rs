@@ -18,7 +18,6 @@ use allod_formats::payee::{
     Payee,
     category::{OTHER, TRANSFERS},
 };
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
@@ -62,7 +61,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let asked = unknown
         .into_iter()
         .filter(|(_, one)| one.amount > Decimal::ZERO && !is_left(one.payee))
-        .ordered_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key))
+        .sorted_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key))
         .unique_by(|(_, one)| &one.payee.name)
         .take(ASKED_MAX);
     let (mut items, mut sum) = (Vec::new(), Decimal::ZERO);

@@ -15,7 +15,7 @@ use allod_core::{
     finance::{Books, contracts::Contract, days_between},
 };
 use allod_formats::text::plain;
-use allod_protocol::model::{path::Kind, sorting::OrderedBy, value::Value};
+use allod_protocol::model::{path::Kind, value::Value};
 use itertools::Itertools;
 
 use crate::{
@@ -70,7 +70,7 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
         let (contract, behind_days) = *payments.split(' ').find_map(|payment| places.get(payment))?;
         Some(Given { record: format!("{KIND}/{id}"), name, contract, behind_days })
     });
-    Ok(found.ordered_by_key(|given| -given.behind_days).collect())
+    Ok(found.sorted_by_key(|given| -given.behind_days).collect())
 }
 
 /// The names that the person gave, by each contract's place in the books.

@@ -20,7 +20,6 @@ use allod_core::{
     },
 };
 use allod_messages::insights::written;
-use allod_protocol::model::sorting::OrderBy;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -87,7 +86,7 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
         }
     };
     if largest.is_some() {
-        totals.order_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
+        totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
     }
     let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
     let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));

@@ -19,7 +19,7 @@ use allod_messages::{
     insights::written,
     letters::{contracts, refusal::LetterRefusal, standing},
 };
-use allod_protocol::{model::sorting::OrderBy, step::command};
+use allod_protocol::step::command;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
@@ -140,7 +140,7 @@ impl Cancellation {
             };
             all.push(Self { request: one.request, who, sent, last_day: None, is_sure: false, ids, price });
         }
-        all.order_by_key(|one| Reverse(one.sent));
+        all.sort_by_key(|one| Reverse(one.sent));
         Ok(all)
     }
 

@@ -7,11 +7,7 @@ use allod_api::{
 use allod_app::server::{Api, Reply};
 use allod_formats::time_text::parse_rfc3339;
 use allod_messages::letters::standing;
-use allod_protocol::{
-    exchanges::rights,
-    model::{refusal::Refusal, sorting::OrderBy},
-    step::command::Page,
-};
+use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::Page};
 
 use super::store;
 
@@ -88,7 +84,7 @@ pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply
         proceeding.own_replies.iter_mut().for_each(|own| own.text.clear());
         all.push(described(proceeding, today(api), false));
     }
-    all.order_by_key(|request| request.asked);
+    all.sort_by_key(|request| request.asked);
     Ok(Items::of(page.of(all, |request| request.request.clone())))
 }
 

@@ -16,7 +16,7 @@ use allod_app::{
 use allod_formats::time_text::parse_rfc3339;
 use allod_messages::{Lang, Messages, letters::moving::public_bodies, things::ME};
 use allod_protocol::{
-    model::{path::FieldPath, refusal::Code, sorting::OrderBy, time::Timestamp},
+    model::{path::FieldPath, refusal::Code, time::Timestamp},
     step::command::{GrantState, GrantView, Mode, PeerState},
 };
 use itertools::Itertools;
@@ -32,7 +32,7 @@ use crate::companies::{lookup, peer_cache};
 pub async fn letters(api: &Api, plan: &Plan) -> Reply<Vec<Proceeding>> {
     let mut all = store::all(api, "").await?;
     all.retain(|one| one.right == RightWord::Rectify && one.paths == [ADDRESS_PATH] && written(one) >= plan.began);
-    all.order_by_key(written);
+    all.sort_by_cached_key(written);
     Ok(all)
 }
 
@@ -71,7 +71,7 @@ pub async fn tasks(api: &Api, plan: Option<&Plan>, current: &Current, lang: Lang
     if known.is_cancelled() {
         tasks.retain(|task| task.state == State::Outdated);
     }
-    tasks.order_by_key(|task| task.role);
+    tasks.sort_by_key(|task| task.role);
     Ok(tasks)
 }
 

@@ -23,10 +23,7 @@ use allod_messages::{
     letter_format::{self, Sending, long_date},
     letters::{refusal::LetterRefusal, standing},
 };
-use allod_protocol::model::{
-    refusal::Refusal,
-    sorting::{OrderBy, OrderedBy},
-};
+use allod_protocol::model::refusal::Refusal;
 use itertools::{Itertools, chain};
 use tokio::sync::Mutex;
 
@@ -143,7 +140,7 @@ impl<'p> Origin<'p> {
                 || last.is_some_and(|last| last.outcome == MailingOutcome::Bounced)
         };
         let all = chain(confirmed.map(|mail| mail.from.clone()), [self.address()]);
-        all.filter(|to| allod_mail::is_address(to)).unique().ordered_by_key(is_dead).collect()
+        all.filter(|to| allod_mail::is_address(to)).unique().sorted_by_cached_key(is_dead).collect()
     }
 }
 
@@ -180,7 +177,7 @@ async fn compose(api: &Api, id: String, draft: &ReplyDraft) -> Reply<(Proceeding
         _ => return Err(LetterRefusal::WrongRecipient { id }.into()),
     };
     let mut from = if email.is_empty() { Vec::new() } else { sending_mailboxes(api).await? };
-    from.order_by_key(|mailbox| origin.mailing.is_none_or(|mailing| mailing.from != *mailbox));
+    from.sort_by_key(|mailbox| origin.mailing.is_none_or(|mailing| mailing.from != *mailbox));
     let letter = Letter {
         from: vec![origin.letter.name.clone()],
         email,

@@ -18,7 +18,6 @@ use allod_formats::json;
 use allod_protocol::{
     model::{
         refusal::Refusal,
-        sorting::OrderBy,
         value::{Type, Value},
     },
     operations::view,
@@ -43,7 +42,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
         let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
         let Ok(listing) = api.output(view::History { path, page }).await else { return Ok(None) };
         let mut versions = listing.items;
-        versions.order_by_key(|version| version.version);
+        versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));
         // The postcode and the city may have been typed a little before or after their street.
         let at = match (halfway, versions.as_slice()) {

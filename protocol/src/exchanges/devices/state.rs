@@ -9,7 +9,6 @@ use crate::{
         limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_LOANS_MAX_BYTES, SELECTORS_MAX},
         path::{FieldPath, Selector},
         purpose::Purpose,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{case::Case, petname::is_petname, relationship::Relationship},
@@ -134,6 +133,6 @@ pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
         let holder = Relationship::load(tx, grant.relationship)?;
         lent.extend((holder.their_profile.kind != NodeKind::Agent).then_some((holder, grant)));
     }
-    lent.order_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
+    lent.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
     Ok(lent)
 }

@@ -7,7 +7,6 @@ use super::own::{Index, Outgoing, OwnOffer, Place, Shop, Signed, Target};
 use crate::{
     model::{
         market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{
@@ -69,7 +68,7 @@ pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> StoreRe
 
 fn countries(offer: &Offer) -> Vec<Area> {
     let mut countries: Vec<Area> = offer.areas.iter().map(Area::country).collect();
-    countries.order();
+    countries.sort();
     countries.dedup();
     countries
 }

@@ -16,7 +16,6 @@ use crate::{
         limits::FORMER_KEYS_KEPT,
         path::{FieldName, Path, RecordId, RecordPath, Selector},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, capabilities, case::Case, log, relationship::Relationship},
@@ -262,9 +261,9 @@ impl Task for List {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
         let mut all = Request::all(tx)?;
         all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
-        all.order_by_key(|request| (request.body.asked, request.shown));
+        all.sort_by_key(|request| (request.body.asked, request.shown));
         if self.ours == Some(false) {
-            all.order_by_key(|request| if request.is_over() { Timestamp::NEVER } else { request.answer_due() });
+            all.sort_by_cached_key(|request| if request.is_over() { Timestamp::NEVER } else { request.answer_due() });
         }
         let Listing { items, next } = self.page.of(all, |request| request.shown.long());
         Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
@@ -281,7 +280,7 @@ impl Task for ListWaiting {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
         let mut all = Request::all_open(tx)?;
         all.retain(|request| !request.is_ours);
-        all.order_by_key(|request| (request.answer_due(), request.body.asked, request.shown));
+        all.sort_by_cached_key(|request| (request.answer_due(), request.body.asked, request.shown));
         let Listing { items, next } = self.0.of(all, |request| request.shown.long());
         Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
     }

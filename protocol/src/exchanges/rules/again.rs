@@ -8,7 +8,7 @@ use crate::{
         breach,
         rights::{Request, Right},
     },
-    model::{market::ComputedAnswer, path::Selector, sorting::OrderBy, time::Timestamp},
+    model::{market::ComputedAnswer, path::Selector, time::Timestamp},
     peer::{
         case::Case,
         domain::{self, State},
@@ -60,7 +60,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
     let Some(since) = trusted_since(tx, peer)? else { return Ok(Vec::new()) };
     let mut given = Grant::with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
-    given.order_by_key(|grant| std::cmp::Reverse(grant.not_before));
+    given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
     let mut taken_back = Vec::new();
     for grant in &given {
         // What the company gave back was not revoked by the person.

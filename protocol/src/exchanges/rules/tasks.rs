@@ -8,7 +8,6 @@ use crate::{
         id::{AskId, RelationshipId},
         path::Selector,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::Value,
     },
@@ -149,10 +148,10 @@ impl Task for List {
                 unseen.filter(|grant| grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty());
             outcomes.push(RuleOutcome { rule, at, peer: peer.petname, unseen });
         }
-        outcomes.order_by_key(|outcome| std::cmp::Reverse(outcome.at));
+        outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
         let mut views: Vec<View> =
             Rule::all(tx)?.into_iter().map(|(id, rule)| view(tx, id, rule)).collect::<Result<_, _>>()?;
-        views.order_by_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
+        views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
         Ok((views, outcomes))
     }
 }
@@ -188,7 +187,7 @@ impl Task for Lendable {
             let selectors = lendable(tx, &peer, &Rule::default())?;
             companies.extend((!selectors.is_empty()).then_some((peer.petname, selectors)));
         }
-        companies.order_by(|one, other| one.0.cmp(&other.0));
+        companies.sort_by(|one, other| one.0.cmp(&other.0));
         Ok(companies)
     }
 }

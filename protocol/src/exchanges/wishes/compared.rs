@@ -14,7 +14,6 @@ use crate::{
         market::{IntentId, MarketUrl, OfferId, first_half},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
     },
     peer::{
         case::Case,
@@ -338,7 +337,7 @@ impl Task for Blocked {
                 return Err(Refusal::TooManyBlocked { most: BLOCKED_MAX as u64 }.into());
             }
             list.push(domain);
-            list.order();
+            list.sort();
         }
         tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
         // A choice that waits for this seller ends.

@@ -13,7 +13,6 @@ use crate::{
         market::{Area, Category, ComputedAnswer, IntentId, MarketUrl, OfferId},
         path::FieldPath,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::{Decimal, Scalar},
     },
@@ -281,7 +280,7 @@ impl WishRow {
         let lines: Vec<&str> = says.split(char::is_control).filter(|line| !line.is_empty()).collect();
         let says = lines.join(" ").trim().to_owned();
         Refusal::check_length("text", &says, WISH_SENTENCE_MAX_BYTES)?;
-        tells.order_by_key(|(answer, _)| *answer);
+        tells.sort_by_key(|(answer, _)| *answer);
         tells.dedup_by_key(|(answer, _)| *answer);
         let last = self.until.before(Duration::from_millis(1)).min(now.after(WISH_LIFETIME_MAX));
         let last_day = u16::try_from(last.day()).map_err(|_| Refusal::BadWishEnd {})?;

@@ -12,7 +12,6 @@ use crate::{
         market::{Category, ComputedAnswer},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         value::Scalar,
     },
     peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
@@ -104,7 +103,7 @@ impl Task for Follow {
     type Output = ();
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.categories.order();
+        self.categories.sort();
         self.categories.dedup();
         let peer =
             if self.categories.is_empty() { Relationship::named(tx, &self.peer) } else { company(tx, &self.peer) };
@@ -135,7 +134,7 @@ impl Task for Follows {
             let peer = Relationship::load(tx, one.relationship)?.petname;
             all.push(FollowView { peer, categories: one.categories, offers });
         }
-        all.order_by(|one, other| one.peer.cmp(&other.peer));
+        all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)
     }
 }

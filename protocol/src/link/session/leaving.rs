@@ -10,7 +10,6 @@ use crate::{
         codec::Coded,
         id::{OutboundId, RelationshipId},
         limits::{SESSIONS_KEPT, SESSIONS_MAX},
-        sorting::OrderBy,
     },
     step::{effect::SessionRef, store::StoreResult, tx::Tx},
     wire::{dismissal::Dismissal, session::SessionRequest},
@@ -92,7 +91,7 @@ impl Sessions {
             let is_idle = !session.under_way && !session.wanted && running >= session.renewed + IDLE_AFTER;
             all.push(((guest, came, session.renewed), (is_idle && guest != Guest::Pairing).then_some((*id, *peer))));
         }
-        all.order_by_key(|(rank, _)| *rank);
+        all.sort_by_key(|(rank, _)| *rank);
         let first = all.into_iter().take(surplus);
         Ok(first.filter_map(|((guest, ..), idle)| idle.map(|(id, peer)| (id, peer, guest))).collect())
     }

@@ -6,7 +6,7 @@
 use super::holdings::{self, Holding};
 use crate::{
     exchanges::rights::{Request, Right},
-    model::{path::FieldName, sorting::OrderBy},
+    model::path::FieldName,
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     step::{
         task::Task,
@@ -101,7 +101,7 @@ fn gather(tx: &Tx<'_>, peer: &Relationship, chosen: &Chosen, request: &Request) 
         }
     }
     all.retain(|one| (1..=CLUE_MAX_BYTES).contains(&one.text.len()));
-    all.order();
+    all.sort();
     all.dedup();
     Ok(all.chunk_by(|one, next| one.is_own_word == next.is_own_word).flat_map(first).collect())
 }

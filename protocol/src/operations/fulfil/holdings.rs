@@ -13,7 +13,6 @@ use crate::{
     model::{
         id::Pseudonym,
         path::{CONCLUDED, FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
-        sorting::OrderBy,
         value::{Scalar, Value},
     },
     operations::view,
@@ -85,7 +84,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
         }
         all.push(Holding { record: RecordPath { kind: row.kind, id: row.id }, fields });
     }
-    all.order_by(|one, other| one.record.cmp(&other.record));
+    all.sort_by(|one, other| one.record.cmp(&other.record));
     Ok(all)
 }
 

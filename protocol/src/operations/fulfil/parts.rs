@@ -19,7 +19,6 @@ use crate::{
         limits::{FIELDS_PER_RECORD_MAX, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, STEP_MAX_BYTES},
         path::{FieldName, Kind, RecordPath},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
         value::Value,
     },
@@ -169,7 +168,7 @@ impl Task for ListOpen {
         // The cursor is the place in the order, so that it stays good when its own request ends.
         let place = |request: &Request| place(request.answer_due(), &request.shown.long());
         all.retain(|request| !request.is_ours && self.0.after.as_ref().is_none_or(|after| place(request) > *after));
-        all.order_by_key(place);
+        all.sort_by_cached_key(place);
         let mut last = None;
         for request in all {
             if is_in_doubt(tx, &Relationship::load(tx, request.relationship)?)? {

@@ -15,7 +15,6 @@ use crate::{
     model::{
         path::{FieldName, Kind, RecordId, RecordPath},
         schema::Schema,
-        sorting::OrderBy,
         value::Value,
     },
     operations::customer_list::NUMBER,
@@ -233,7 +232,7 @@ impl Who {
             }
             common.retain(|(record, _)| !other_people.contains(record));
             // On a tie, the record that was known first wins.
-            common.order_by_key(|(_, count)| Reverse(*count));
+            common.sort_by_key(|(_, count)| Reverse(*count));
             candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
         }
         if candidates.is_empty() && around.said.is_some() && number_of(item).is_some() {

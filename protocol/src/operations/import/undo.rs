@@ -14,7 +14,6 @@ use crate::{
         limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX, UNDONE_PER_STEP_MAX},
         path::{FieldName, RecordPath},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::about,
@@ -128,7 +127,7 @@ impl Task for Imports {
         let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
         let mut items: Vec<ImportView> =
             rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
-        items.order_by_key(|import| std::cmp::Reverse((import.at, import.import)));
+        items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
         if let Some(after) = &self.page.after {
             let place = items.iter().position(|import| import.import.long() == *after);
             items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);

@@ -9,7 +9,6 @@ use crate::{
         codec::Coded,
         id::{RelationshipId, RouteId},
         limits::{FORMER_HOMES_MAX, FORMER_KEYS_KEPT},
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::relationship::{KeySet, PeerRef, Relationship},
@@ -39,7 +38,7 @@ impl FormerHome {
     /// Captures the peer's keys and addresses before its offer is accepted.
     pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
         let mut sets: Vec<KeySet> = relationship.key_sets.iter().map(KeySet::duplicate).collect();
-        sets.order_by_key(|set| set.generation != relationship.speaks);
+        sets.sort_by_key(|set| set.generation != relationship.speaks);
         Self { sets, addresses: relationship.addresses(), until: now.after(FORMER_KEYS_KEPT) }
     }
 }

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, fmt::Debug};
 
 use super::{access_among, check::verify_logs, entries_since, entry_cursor, grant_views, latest::latest, untold};
 use crate::{
-    model::{id::RelationshipId, path::FieldPath, sorting::OrderBy, time::Timestamp},
+    model::{id::RelationshipId, path::FieldPath, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
     sharing::{ask::Ask, grant::Grant, usage},
     step::{
@@ -150,7 +150,7 @@ impl Stepwise for Grants {
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let mut grants = Grant::with(tx, peer.id)?;
         grants.retain(|grant| self.0.is_none_or(|wanted| wanted == grant.direction));
-        grants.order_by_key(|grant| (grant.not_before, grant.id));
+        grants.sort_by_key(|grant| (grant.not_before, grant.id));
         let both = grants.iter().zip(grant_views(tx, &grants)?);
         Ok(both.map(|(grant, item)| Dated { at: grant.not_before, cursor: grant.shown.long(), item }).collect())
     }
@@ -191,7 +191,7 @@ impl Stepwise for Asks {
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let mut asks = if self.only_open { Ask::open_with(tx, peer.id)? } else { Ask::with(tx, peer.id)? };
         asks.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
-        asks.order_by_key(|ask| (ask.at, ask.id));
+        asks.sort_by_key(|ask| (ask.at, ask.id));
         let dated = |ask: Ask| Dated {
             at: ask.at,
             cursor: ask.shown.long(),

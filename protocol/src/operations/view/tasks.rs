@@ -5,7 +5,6 @@ use crate::{
     model::{
         path::{FieldPath, Kind, Selector},
         refusal::Refusal,
-        sorting::OrderBy,
     },
     peer::{case::Case, relationship::Relationship},
     record,
@@ -115,7 +114,7 @@ impl Task for GrantDetail {
         let relationship = Relationship::load(tx, grant.relationship)?;
         let shown = super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
         let mut entries = super::entries_of(tx, &relationship, |_, body| body.concerns(grant.id))?;
-        entries.order_by_key(|entry| entry.at);
+        entries.sort_by_key(|entry| entry.at);
         Ok((shown, entries, usage::list(tx, &relationship, Some(grant.id))?))
     }
 }
@@ -135,7 +134,7 @@ impl Task for Used {
         for relationship in &Relationship::named_or_all(tx, self.peer.as_deref())? {
             all.extend(usage::list(tx, relationship, None)?);
         }
-        all.order_by_key(|used| used.at);
+        all.sort_by_key(|used| used.at);
         let start = self.page.after.and_then(|after| after.parse().ok()).unwrap_or(0);
         let total = all.len();
         let items = Vec::from_iter(all.into_iter().skip(start).take(self.page.limit));

@@ -10,10 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::entrances::Entrance;
 use crate::{
-    model::{
-        address::dial_address, codec::Coded, id::CodeId, limits::CODES_MAX, refusal::Refusal, sorting::OrderBy,
-        time::Timestamp,
-    },
+    model::{address::dial_address, codec::Coded, id::CodeId, limits::CODES_MAX, refusal::Refusal, time::Timestamp},
     peer::{about, arrival::PlannedAsk},
     step::{
         command::CodeAt,
@@ -115,7 +112,7 @@ impl CodeRow {
     pub(crate) fn in_use(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut rows = Self::all(tx)?;
         rows.retain(|row| !row.is_withdrawn);
-        rows.order_by_key(|row| std::cmp::Reverse(row.made));
+        rows.sort_by_key(|row| std::cmp::Reverse(row.made));
         Ok(rows)
     }
 

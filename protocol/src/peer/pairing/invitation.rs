@@ -16,7 +16,6 @@ use crate::{
         limits::MARKETS_MAX,
         market::{BoxAddress, BoxName, IntentId, MarketUrl},
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, domain::Claim, platform::Platform},
@@ -182,6 +181,6 @@ pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
     others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
     chosen.extend(others);
     // QUIC comes first, because its handshake is hybrid.
-    chosen.order_by_key(|address| address.transport != Transport::Quic);
+    chosen.sort_by_key(|address| address.transport != Transport::Quic);
     chosen
 }

@@ -22,7 +22,6 @@ use crate::{
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
         market::MarketAccess,
         refusal::Refusal,
-        sorting::OrderBy,
         time::Timestamp,
     },
     peer::{about, chosen::normalised, domain, markets, naming},
@@ -292,7 +291,7 @@ impl Pairings {
             },
         };
         let mut views: Vec<InvitationView> = rows.into_iter().map(view).collect();
-        views.order_by_key(|view| view.expires);
+        views.sort_by_key(|view| view.expires);
         Ok(views)
     }
 

@@ -11,7 +11,6 @@ use crate::{
         path::{FieldPath, Kind},
         purpose::Purpose,
         refusal::Refusal,
-        sorting::OrderBy,
         value::{Scalar, Value},
     },
     peer::about,
@@ -96,7 +95,7 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
             all.push(clause);
         }
     }
-    all.order_by_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
+    all.sort_by_cached_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
     let text = Text { salt: [0; 16], clauses: all };
     if fits(&text) { Ok(text.clauses) } else { Err(Refusal::TermsTooLong {}) }
 }
@@ -153,7 +152,7 @@ pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
 /// The ready sets that a company's profile announces.
 pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
     let mut codes: Vec<String> = accepted(tx)?.iter().filter_map(|set| code_of(&set.clauses)).collect();
-    codes.order();
+    codes.sort();
     codes.dedup();
     Ok((!codes.is_empty() && about::is_companys(tx)?).then_some(AcceptedTerms(codes)))
 }

@@ -13,7 +13,6 @@ use crate::{
         id::{GrantId, RelationshipId, Scoped},
         path::{FieldName, FieldPath, Kind, RecordPath},
         refusal::Refusal,
-        sorting::OrderBy,
     },
     peer::{
         about,
@@ -308,7 +307,7 @@ impl Task for Decisions {
             };
             all.extend(peer.map(|peer| Decision { giver, peer, kind, accepted }));
         }
-        all.order_by(|one, other| one.peer.cmp(&other.peer));
+        all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)
     }
 }

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use super::{AgreementId, Negotiation, Proposal, State, check_parties, propose};
 use crate::{
-    model::{id::AskId, purpose::Purpose, refusal::Refusal, sorting::OrderBy},
+    model::{id::AskId, purpose::Purpose, refusal::Refusal},
     peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
     sharing::{
         agent::Agent,
@@ -69,7 +69,7 @@ pub(super) fn choose(
     }
     let mut all = Proposal::with(tx, peer.id)?;
     all.retain(|one| !one.has_lapsed(tx.wall()));
-    all.order_by_key(|one| (one.agreement.is_none(), Reverse(one.body.steps[0].at)));
+    all.sort_by_key(|one| (one.agreement.is_none(), Reverse(one.body.steps[0].at)));
     let newest = |wanted: &dyn Fn(&Proposal) -> bool| all.iter().find(|one| wanted(one));
     let signs = |one: &Proposal, text: &[Clause]| one.agreement.is_some() && are_same(&one.body.text().clauses, text);
     let set_of = |one: &Proposal| {

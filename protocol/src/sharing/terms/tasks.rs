@@ -2,7 +2,7 @@
 
 use super::{AgreementId, Proposal, State, VERB, Verb, awaited, choice, propose, signer};
 use crate::{
-    model::{id::AskId, refusal::Refusal, sorting::OrderBy, time::Timestamp},
+    model::{id::AskId, refusal::Refusal, time::Timestamp},
     peer::{case::Case, relationship::Relationship},
     sharing::{
         ask,
@@ -167,7 +167,7 @@ impl Task for List {
             None => Proposal::all(tx)?,
         };
         all.retain(|one| self.state.is_none_or(|state| state == one.body.state()));
-        all.order_by_key(|one| (one.body.steps[0].at, one.shown));
+        all.sort_by_key(|one| (one.body.steps[0].at, one.shown));
         let Listing { items, next } = self.page.of(all, |one| one.shown.long());
         let sets = if items.is_empty() { Vec::new() } else { sets::all(tx)? };
         Ok(Listing { items: items.into_iter().map(|one| view(tx, &sets, one)).collect::<Result<_, _>>()?, next })

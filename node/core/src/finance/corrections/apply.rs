@@ -16,7 +16,6 @@ use allod_formats::{
         trades,
     },
 };
-use allod_protocol::model::sorting::OrderBy;
 use rust_decimal::Decimal;
 
 use super::{Change, Corrections, category_named};
@@ -81,7 +80,7 @@ impl Corrections {
             }
         }
         let mut guessed: Vec<Guessed> = guessed.into_values().collect();
-        guessed.order_by(|(one, _), (other, _)| one.key.cmp(&other.key));
+        guessed.sort_by(|(one, _), (other, _)| one.key.cmp(&other.key));
         self.adopt(&guessed);
         let (effects, singles) = (self.effects(&guessed), self.single_payments());
         for one in all {
@@ -125,7 +124,9 @@ impl Corrections {
         }
         for (place, mut members) in members {
             let said = &self.companies[place];
-            members.order_by_key(|(payee, _)| said.keys.iter().position(|known| *known == key(&payee.name)).ok_or(()));
+            members.sort_by_cached_key(|(payee, _)| {
+                said.keys.iter().position(|known| *known == key(&payee.name)).ok_or(())
+            });
             let renamed = |name: &str| {
                 Arc::new(Payee { name: name.to_owned(), key: payee::key(name), ..Payee::clone(&members[0].0) })
             };

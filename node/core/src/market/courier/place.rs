@@ -10,12 +10,10 @@ use std::{
 
 use allod_platform::bucket::Bucket;
 use allod_protocol::{
-    model::{
-        market::{BoxName, BoxSecret, MarketAccess},
-        sorting::OrderedBy,
-    },
+    model::market::{BoxName, BoxSecret, MarketAccess},
     step::effect::Serves,
 };
+use itertools::Itertools;
 
 use super::{
     limits::{
@@ -144,7 +142,7 @@ impl Place {
         let missing =
             self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing && mailbox.closes.is_none());
         // A market opens only so many a day. A company's counter must not wait behind all its customers' boxes.
-        for mailbox in missing.ordered_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_)))) {
+        for mailbox in missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_)))) {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
                 (mailbox.state, mailbox.open_at, mailbox.is_disposable) = (State::Opening, now + REOPEN_AFTER, true);
                 out.calls.push((self.access.clone(), Call::Open(mailbox.secret.clone())));

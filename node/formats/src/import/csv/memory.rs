@@ -8,7 +8,6 @@ mod file;
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::sorting::OrderBy;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -19,7 +18,7 @@ use super::{
 /// The digest of a table's titles, regardless of their order.
 pub(super) fn shape(plain_titles: &[String]) -> String {
     let mut sorted: Vec<_> = plain_titles.iter().filter(|title| !title.is_empty()).collect();
-    sorted.order();
+    sorted.sort();
     Digest::of(sorted).short()
 }
 

@@ -10,7 +10,6 @@ use std::{
     io::{self, BufReader, Read},
 };
 
-use allod_protocol::model::sorting::OrderBy;
 use jiff::civil::Date;
 use quick_xml::{
     Reader,
@@ -207,7 +206,7 @@ impl Counts {
     fn longest_first(&self) -> Vec<(&str, u64)> {
         let named = self.0.iter().map(|(list, count)| (list.rsplit("TypeIdentifier").next().unwrap_or(list), *count));
         let mut lists: Vec<_> = named.collect();
-        lists.order_by_key(|(_, count)| Reverse(*count));
+        lists.sort_by_key(|(_, count)| Reverse(*count));
         lists
     }
 }

@@ -1,6 +1,5 @@
 //! Sorts the letters of a page into rows and cells by their places, since a PDF draws them in any order.
 
-use allod_protocol::model::sorting::OrderBy;
 use pdf_extract::{MediaBox, OutputDev, OutputError, Transform};
 use unicode_normalization::UnicodeNormalization;
 
@@ -43,7 +42,7 @@ impl PdfPage {
         let mut counts = [0_usize; 4];
         self.0.iter().for_each(|letter| counts[usize::from(letter.turns)] += 1);
         let way = |letter: &Letter| (usize::MAX - counts[usize::from(letter.turns)], letter.turns);
-        self.0.order_by(|one, other| way(one).cmp(&way(other)).then(other.height.total_cmp(&one.height)));
+        self.0.sort_by(|one, other| way(one).cmp(&way(other)).then(other.height.total_cmp(&one.height)));
         let mut lines: Vec<Vec<Letter>> = Vec::new();
         for letter in self.0 {
             let is_level = |first: &Letter| {
@@ -107,7 +106,7 @@ impl OutputDev for PdfPage {
 }
 
 fn cells(mut line: Vec<Letter>) -> Row {
-    line.order_by(|one, other| one.cell.left.total_cmp(&other.cell.left));
+    line.sort_by(|one, other| one.cell.left.total_cmp(&other.cell.left));
     let (mut row, mut last_left, mut after_blank) = (Row::new(), f64::NEG_INFINITY, false);
     for Letter { cell: letter, .. } in line {
         if letter.text.trim().is_empty() {

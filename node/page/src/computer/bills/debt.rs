@@ -2,7 +2,6 @@
 
 use allod_api::{JoinDocument, Text, Url};
 use allod_messages::bills::{Worded, id_of};
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -72,7 +71,7 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
         @if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
             section.part #papers {
                 (subheading("documents-label-papers"))
-                (ledger(papers.chain(payments).ordered_by_key(|(day, _)| *day), |(_, line)| line))
+                (ledger(papers.chain(payments).sorted_by_key(|(day, _)| *day), |(_, line)| line))
             }
         }
     }

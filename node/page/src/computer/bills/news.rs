@@ -4,7 +4,6 @@ use allod_api::{BillState, DOCUMENT_NEW_DAYS, DocumentJson, ListDocuments, Subty
 use allod_client::ClientError;
 use allod_core::finance::days_between;
 use allod_messages::{bills::Worded, insights::figures::number};
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
@@ -26,15 +25,18 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListDocuments::new().current(true)).await?;
     let locale = locale();
     let (sound, mut doubtful): (Vec<_>, Vec<_>) = all.iter().partition(|bill| !needs_a_check(bill));
-    let sound =
-        sound.into_iter().map(|one| Worded::new(one, &locale)).ordered_by_key(|bill| bill.due_day()).collect_vec();
+    let sound = sound
+        .into_iter()
+        .map(|one| Worded::new(one, &locale))
+        .sorted_by_cached_key(|bill| bill.due_day())
+        .collect_vec();
     // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders share one turn.
-    doubtful.order_by_key(|bill| &bill.received);
+    doubtful.sort_by_key(|bill| &bill.received);
     let doubtful = in_turns(doubtful, |bill| bill.sender.as_text());
     let doubtful = doubtful.into_iter().map(|one| Worded::new(one, &locale)).collect_vec();
     let mut items = Vec::from_iter(summary(&sound, &doubtful));
     let others =
-        all.iter().filter(|one| other_news(one).is_some()).ordered_by_key(|one| std::cmp::Reverse(&one.received));
+        all.iter().filter(|one| other_news(one).is_some()).sorted_by_key(|one| std::cmp::Reverse(&one.received));
     let others = in_turns(others, |one| one.sender.as_text()).into_iter().take(NAMED_MAX);
     items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
     let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
@@ -137,7 +139,7 @@ fn owed(bill: &Worded<'_>) -> Decimal {
 fn total(bills: &[&Worded<'_>]) -> Markup {
     let amounts = bills.iter().map(|bill| (bill.currency.as_deref().unwrap_or_default(), owed(bill)));
     let sums = amounts.into_grouping_map().fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
-    let value = bold(some_of(sums.into_iter().ordered().map(|(currency, sum)| locale().money(sum, currency))));
+    let value = bold(some_of(sums.into_iter().sorted().map(|(currency, sum)| locale().money(sum, currency))));
     let is_guess = |bill: &&Worded<'_>| bill.is_guessed(owed_field(bill)) || bill.is_guessed("direct_debit");
     if bills.iter().any(is_guess) { say(msg!("documents-guessed", value)) } else { value }
 }

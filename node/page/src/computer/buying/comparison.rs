@@ -9,7 +9,6 @@ use allod_messages::{
     buying,
     insights::figures::{day, measure, month},
 };
-use allod_protocol::model::sorting::{OrderBy, OrderedBy};
 use itertools::Itertools;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
@@ -81,7 +80,9 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
 
 /// Puts the user's choice first and what can't be chosen last, and keeps the best of the offers that say the same.
 fn arrange(ComparisonJson { items, wish, .. }: &mut ComparisonJson) {
-    items.order_by_key(|offer| (!wish.has_chosen(offer), !offer.eligible, offer.is_against_terms(), offer.omits_kwh));
+    items.sort_by_cached_key(|offer| {
+        (!wish.has_chosen(offer), !offer.eligible, offer.is_against_terms(), offer.omits_kwh)
+    });
     let mut shown = HashSet::new();
     items.retain(|offer| shown.insert(card_id(offer)));
 }
@@ -93,7 +94,7 @@ fn is_comparable(offer: &ComparedJson) -> bool {
 /// The offer that is cheaper than all others which the user could have, if there are others.
 fn lowest(items: &[ComparedJson]) -> Option<&String> {
     let comparable = items.iter().filter(|offer| is_comparable(offer));
-    let (first, second) = comparable.ordered_by_key(|offer| Some(offer.price.as_ref()?.number)).next_tuple()?;
+    let (first, second) = comparable.sorted_by_key(|offer| Some(offer.price.as_ref()?.number)).next_tuple()?;
     (first.price != second.price).then_some(&first.offer)
 }
 

@@ -3,7 +3,6 @@
 use allod_api::{CompareOffers, ListWishes, SwitchStage, WishJson};
 use allod_client::ClientError;
 use allod_messages::buying;
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::Itertools;
 use maud::html;
 
@@ -30,14 +29,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         if unseen.is_empty() {
             continue;
         }
-        let sellers = unseen.iter().map(seller).ordered().dedup().collect_vec();
+        let sellers = unseen.iter().map(seller).sorted().dedup().collect_vec();
         let title = msg!("wishes-page-news", count = unseen.iter().map(card_id).unique().count(), text);
         let line = locale().about_all("wishes-page-news-from", &sellers);
         let item = |rank| {
             Item::new(rank, title, &link, line)
                 .end(locale().until(wish.until.known()))
                 .deadline(locale().local_date(wish.until.0))
-                .cause(unseen.iter().map(card_id).ordered().join(" "))
+                .cause(unseen.iter().map(card_id).sorted().join(" "))
                 .action(&link, "wishes-page-compare-offers")
         };
         // The user waits for a quote. A standing offer is no reason to disturb them.

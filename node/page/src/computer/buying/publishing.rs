@@ -8,11 +8,9 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{buying, letter_format, plain};
-use allod_protocol::{
-    model::{limits::WISH_ANSWERS_MAX, sorting::OrderedBy},
-    step::command::Delivery,
-};
+use allod_protocol::{model::limits::WISH_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, html};
 use serde_json::Value;
 
@@ -65,10 +63,11 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
 }
 
 fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
-    let options = companies.iter().map(|company| &company.who).ordered_by_key(|who| who.peer.is_none()).map(|who| {
-        let id = if who.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
-        (who.handle.as_str(), say_text(msg!(id, peer = plain(&who.company))))
-    });
+    let options =
+        companies.iter().map(|company| &company.who).sorted_by_cached_key(|who| who.peer.is_none()).map(|who| {
+            let id = if who.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
+            (who.handle.as_str(), say_text(msg!(id, peer = plain(&who.company))))
+        });
     html! {
         div.part {
             @if !companies.is_empty() { (form.select("who", "wishes-page-who", "wishes-page-who-none", options)) }

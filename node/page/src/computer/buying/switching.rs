@@ -6,7 +6,8 @@ use allod_api::{
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
-use allod_protocol::model::{market::Category, sorting::OrderedBy};
+use allod_protocol::model::market::Category;
+use itertools::Itertools;
 use itertools::chain;
 use maud::{Markup, html};
 
@@ -131,7 +132,7 @@ fn correction(
     let is_paid =
         |name: &str| now != OldContractJson::CURRENT && contracts.iter().any(|one| key(&one.group) == key(name));
     let current = items.iter().find(|offer| offer.current && !is_paid(&offer.from));
-    let paid = contracts.iter().ordered_by_key(|one| (one.category != wish.category.as_str(), &one.group));
+    let paid = contracts.iter().sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
     let named = |one: &ContractJson| format!("{}, {}", full_name(&locale(), one), money(&one.value, &one.unit));
     let options = Vec::from_iter(chain!(
         [(OldContractJson::NONE, say_text("wishes-switch-none"))],

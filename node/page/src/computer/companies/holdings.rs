@@ -2,7 +2,6 @@
 
 use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory, things::answers};
 use allod_messages::things::{ME, in_order, of_fields};
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, Render, html};
 
 use super::{in_sentence, label, told::Told};
@@ -25,7 +24,7 @@ async fn value_then(
             continue;
         }
         let mut versions = context.items_if_any(ReadHistory::new(&field.path).limit(1000)).await?;
-        versions.order_by_key(|version| version.version);
+        versions.sort_by_key(|version| version.version);
         // The company may be older than anything that the user typed into Allod.
         let version = versions.iter().rfind(|version| time(&version.at) <= since).or(versions.first());
         is_former |= version.is_some_and(|version| version.value != field.value);

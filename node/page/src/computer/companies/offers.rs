@@ -1,7 +1,6 @@
 //! The quote requests that went to one company, and its offers.
 
 use allod_api::{CompanyJson, CompareOffers, ComparedJson, ListWishes, Url};
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use crate::framework::{PageContext, PageError, parts::*};
@@ -22,7 +21,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
     let (mut lines, mut compared) = (Vec::new(), 0);
     let is_its = |peer: &String| one.peers.contains(peer);
     let mut wishes = context.items_if_any(ListWishes::new()).await?;
-    wishes.order_by_key(|wish| !wish.is_open());
+    wishes.sort_by_key(|wish| !wish.is_open());
     for wish in wishes {
         let mut offers = Vec::new();
         if (wish.is_open() || wish.chosen().is_some()) && compared < COMPARED_MAX {

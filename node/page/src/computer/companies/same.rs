@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 use allod_api::{CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url};
 use allod_formats::import::mail::key;
 use allod_messages::corrections::consequences;
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use super::{
@@ -75,7 +74,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     }
     let own = key(&one.who.company);
     let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
-    others.order_by_key(|other| Reverse(shared(&other.who.company).max(1)));
+    others.sort_by_cached_key(|other| Reverse(shared(&other.who.company).max(1)));
     let title = say_text(msg!("page-same-title", name = &one.who.company));
     context.question(Tab::Companies, &title).show(html! {
         (back(screen_of(&one), bdi(&one.who.company)))

@@ -5,7 +5,8 @@ use std::{cmp::Reverse, time::Duration};
 use allod_api::CompanyJson;
 use allod_formats::time_text::{now, parse_rfc3339};
 use allod_messages::Message;
-use allod_protocol::model::{sorting::OrderedBy, time::Timestamp};
+use allod_protocol::model::time::Timestamp;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use super::{link, sure_count};
@@ -36,7 +37,7 @@ fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
 pub fn suggestions(list: &[CompanyJson]) -> Markup {
     let open = || list.iter().filter(|one| one.requests == 0);
     let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
-    let writing = open().filter(|one| ads(one) >= ADS_MIN).ordered_by_key(|one| Reverse(ads(one)));
+    let writing = open().filter(|one| ads(one) >= ADS_MIN).sorted_by_cached_key(|one| Reverse(ads(one)));
     let writing = writing.map(|one| (one, msg!("page-register-ads", count = ads(one))));
 
     // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
@@ -50,7 +51,7 @@ pub fn suggestions(list: &[CompanyJson]) -> Markup {
         };
         (until.since(last) > quiet).then_some((one, last, id))
     });
-    let unused = unused.ordered_by_key(|(one, last, _)| (Reverse(sure_count(one)), *last));
+    let unused = unused.sorted_by_cached_key(|(one, last, _)| (Reverse(sure_count(one)), *last));
     let unused = unused.map(|(one, last, id)| (one, msg!(id, month = locale().month(last))));
     html! {
         (part(["page-register-writes-most", "object", "page-register-stop-ads"], writing))

@@ -5,7 +5,7 @@
 use allod_api::FieldJson;
 use allod_core::index::links::phone_key;
 use allod_messages::things::{self, ME, Thing, is_mine, is_only_for, of_fields, parts, shortened, text_field};
-use allod_protocol::{model::sorting::OrderedBy, sharing::gift::ID_PREFIX};
+use allod_protocol::sharing::gift::ID_PREFIX;
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -120,7 +120,7 @@ fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
 fn is_same(field: &str, one: &str, other: &str) -> bool {
     let words = |text: &str| {
         let words = text.split([' ', ',', '-']).filter(|word| !word.is_empty()).map(str::to_lowercase);
-        if field == "name" { words.ordered().collect_vec() } else { words.collect_vec() }
+        if field == "name" { words.sorted().collect_vec() } else { words.collect_vec() }
     };
     match field {
         "phone" if phone_key(one).is_some() => phone_key(one) == phone_key(other),

@@ -9,7 +9,6 @@ use allod_api::ContractJson;
 use allod_core::finance::Books;
 use allod_formats::import::{Hints, ImportError, confined};
 use allod_messages::insights::{contract_json, found::Found};
-use allod_protocol::model::sorting::OrderBy;
 use axum::{extract::Request, response::Response};
 use maud::{Markup, html};
 use tokio::task::spawn_blocking;
@@ -119,7 +118,7 @@ fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
         }
     }
     // The statements of an archive may overlap.
-    records.order_by(|one, other| one.record.cmp(&other.record));
+    records.sort_by(|one, other| one.record.cmp(&other.record));
     records.dedup_by(|one, other| one.record == other.record);
     let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
     let contracts = Books::preview(name, &records).contracts.iter().map(contract_json).collect();

@@ -9,7 +9,6 @@ use allod_messages::{
     },
     rights,
 };
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, html};
 
 use super::{
@@ -57,7 +56,7 @@ impl Part {
 pub async fn all(context: PageContext) -> PageResult {
     let mut all = indexed(&context, ListContracts::new()).await?.items;
     // They come by their next payment. One whose day has passed since the last statement is not the next to renew.
-    all.order_by_key(|contract| (Part::of(contract), !is_within(&contract.to, 0)));
+    all.sort_by_cached_key(|contract| (Part::of(contract), !is_within(&contract.to, 0)));
     let running = all.iter().filter(|contract| contract.is_running()).count();
     let title = match all.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).count() {
         0 => msg!("insights-contracts", count = running),

@@ -15,7 +15,7 @@ use allod_messages::{
     letter_format::long_date,
     things::named,
 };
-use allod_protocol::{model::sorting::OrderedBy, sharing::gift::is_given};
+use allod_protocol::sharing::gift::is_given;
 use itertools::Itertools;
 use maud::{Render, html};
 
@@ -83,12 +83,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 /// Says which regular payments are expected within a week, and which longer contract renews next.
 fn summary(contracts: &[ContractJson]) -> Vec<Item> {
     let coming = contracts.iter().filter(|one| one.is_running() && is_within(&one.to, 0));
-    let coming = coming.ordered_by_key(|one| &one.to).collect_vec();
+    let coming = coming.sorted_by_key(|one| &one.to).collect_vec();
     let week = contracts.iter().filter(|one| is_paid_this_week(one));
     let sums = week.clone().map(|one| (&one.unit, number(&one.value))).into_grouping_map().sum();
     let mut items = Vec::new();
     if !sums.is_empty() {
-        let amount = all_of(sums.into_iter().ordered().map(|(unit, sum)| locale().money(sum, unit)));
+        let amount = all_of(sums.into_iter().sorted().map(|(unit, sum)| locale().money(sum, unit)));
         let names = some_of(week.unique_by(|one| &one.group).map(|one| payee_link(&one.group)));
         let line = msg!("insights-coming-week", amount, names);
         items.push(Item::new(Rank::Summary, "insights-coming", contracts::HERE, line));
@@ -167,5 +167,5 @@ fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
             .actions(not_a_contract_button(reader, contract));
         Some(item.end(msg!("insights-dearer-by", amount = locale().money(more, &contract.unit))))
     };
-    risen.ordered_by_key(|contract| Reverse(&contract.since)).filter_map(item).collect()
+    risen.sorted_by_key(|contract| Reverse(&contract.since)).filter_map(item).collect()
 }

@@ -11,7 +11,6 @@ use allod_messages::insights::{
     figures::{Series, day, group_name, months_before, number, share},
     period::{Period, opens},
 };
-use allod_protocol::model::sorting::OrderedBy;
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
@@ -105,7 +104,7 @@ impl Spending {
         for sum in chain!(&self.categories, &self.income, &self.left_out).flatten() {
             *counts.entry(&sum.unit).or_default() += sum.count;
         }
-        let currencies = counts.keys().ordered_by_key(|unit| Reverse(counts[*unit]));
+        let currencies = counts.keys().sorted_by_key(|unit| Reverse(counts[*unit]));
         html! {
             @if !self.is_empty() {
                 (self.choice())
@@ -231,7 +230,7 @@ impl Spending {
 
     /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
     fn by_group(&self, groups: &Groups<'_>, unit: &str, caption: impl Title, head: &str) -> Markup {
-        let groups = groups.iter().ordered_by_key(|(_, amounts)| Reverse(*amounts)).collect_vec();
+        let groups = groups.iter().sorted_by_key(|(_, amounts)| Reverse(*amounts)).collect_vec();
         let most = groups.first().filter(|_| groups.len() > 1).and_then(|(_, amounts)| amounts[0]).unwrap_or_default();
         let rows = groups.iter().map(|(group, amounts)| {
             let periods = [self.view.chosen, self.view.beside];

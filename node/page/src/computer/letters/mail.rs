@@ -7,7 +7,6 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::text::plain_lines;
 use allod_messages::{letter_format::long_date, letters::wording, rights::path};
-use allod_protocol::model::sorting::OrderBy;
 use maud::{Markup, Render, html};
 
 use super::{below, file_link};
@@ -103,7 +102,7 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
 pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
     let mut replies = proceeding.arrived();
-    replies.order_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
+    replies.sort_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
     html! {
         @if !proceeding.replies.is_empty() {
             section.part.unprinted #replies {

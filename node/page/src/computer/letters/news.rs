@@ -9,7 +9,6 @@ use allod_messages::{
     letters::wording,
     rights::{path, standing},
 };
-use allod_protocol::model::sorting::OrderBy;
 use itertools::Itertools;
 use maud::{Render, html};
 
@@ -63,7 +62,7 @@ fn lost_reply_news(view: &LetterJson) -> Option<Item> {
 /// Returns news items for replies, for the answers that companies owe and for the letters that wait.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut requests = reader.all(ListRights::new().direction(RequestDirection::Out)).await?;
-    requests.order_by_key(|request| request.next.as_ref().map(|next| next.on));
+    requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on));
     let now = now();
     let is_unsent = |request: &RequestJson| {
         request

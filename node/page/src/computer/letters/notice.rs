@@ -14,7 +14,6 @@ use allod_messages::{
     letters::contracts,
     rights::path,
 };
-use allod_protocol::model::sorting::OrderedBy;
 use clap::ValueEnum;
 use itertools::Itertools;
 use maud::{Markup, html};
@@ -83,7 +82,7 @@ fn which_kind(
     card: &[FieldJson],
 ) -> PageResult {
     let name = &known.company.company;
-    let kinds = ContractKind::value_variants().iter().copied().ordered_by_key(|kind| Some(*kind) != known.guess);
+    let kinds = ContractKind::value_variants().iter().copied().sorted_by_key(|kind| Some(*kind) != known.guess);
     let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
     context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).show(html! {
         (back("/requests", "page-requests"))

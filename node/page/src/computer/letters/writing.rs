@@ -6,8 +6,8 @@ use allod_messages::{
     letters::{contracts, standing, wording},
     rights::path,
 };
-use allod_protocol::model::sorting::OrderedBy;
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use super::{below, hinted_label, letter_path, load, mail, step_of, way_back};
@@ -223,7 +223,7 @@ fn downloads(view: &LetterJson, place: usize, best: &str) -> Markup {
     let formats = FORMATS.into_iter().filter(|format| !is_paper || *format == "pdf");
     html! {
         div.actions {
-            @for format in formats.ordered_by_key(|format| *format != best) {
+            @for format in formats.sorted_by_key(|format| *format != best) {
                 a.button[format == best] href={ (letter_path(view, place)) "?format=" (format) } {
                     (say(format!("letter-as-{format}")))
                 }

@@ -10,7 +10,7 @@ use allod_formats::import::{
     record_name,
 };
 use allod_protocol::{
-    model::{sorting::OrderBy, value::Value},
+    model::value::Value,
     step::command::{PeerState, PeerView},
 };
 use itertools::Itertools;
@@ -96,8 +96,8 @@ impl Entry {
     fn put_in_order(&mut self) {
         let Some(said) = &self.joined else { return };
         let place = |list: &[String], wanted: String| list.iter().position(|one| *one == wanted).unwrap_or(usize::MAX);
-        self.peers.order_by_key(|peer| (peer.state == PeerState::Closed, place(&said.peers, peer.id.long())));
-        self.typed.order_by_key(|typed| place(&said.keys, key(&typed.text("name").unwrap_or_default())));
+        self.peers.sort_by_cached_key(|peer| (peer.state == PeerState::Closed, place(&said.peers, peer.id.long())));
+        self.typed.sort_by_cached_key(|typed| place(&said.keys, key(&typed.text("name").unwrap_or_default())));
         if let Some(peer) = self.peers.first().filter(|_| self.keys.is_empty()) {
             self.name.clone_from(&peer.peer);
         }

@@ -1,10 +1,6 @@
 //! Finds the columns that hold a meter's numbers, and those that say what a row measures.
 
-use allod_protocol::model::{
-    schema::Schema,
-    sorting::{OrderBy, OrderedBy},
-    value::Type,
-};
+use allod_protocol::model::{schema::Schema, value::Type};
 use csv::StringRecord;
 use itertools::Itertools;
 use rust_decimal::Decimal;
@@ -165,7 +161,7 @@ impl Table<'_> {
             chosen = uncounted.extract_if(.., |index| named.is_none_or(|named| named == *index)).collect();
         }
         let group = |index: &usize| Sort { unit: "", ..sort(*index) }.mark();
-        let groups = chosen.into_iter().ordered_by_key(group).chunk_by(group);
+        let groups = chosen.into_iter().sorted_by_cached_key(group).chunk_by(group);
         let (mut quantities, mut is_unsure) = (Vec::new(), false);
         for (_, group) in &groups {
             let group = Vec::from_iter(group);
@@ -182,7 +178,7 @@ impl Table<'_> {
             }
             if best.len() > 1 && !is_part(&best[0]) {
                 is_unsure = true;
-                best.order_by_key(|index| sort(*index).direction != DRAWN);
+                best.sort_by_cached_key(|index| sort(*index).direction != DRAWN);
                 best.truncate(1);
             }
             // Only gas is measured both by its volume and by its energy.
