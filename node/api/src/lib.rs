@@ -56,7 +56,6 @@ mod pairing;
 mod payments;
 mod peers;
 mod reach;
-mod reading;
 mod recipients;
 mod records;
 mod reply;
@@ -80,6 +79,6 @@ pub use self::{
     collect::*, companies::*, corrections::*, customer_list::*, customers::*, described::*, devices::*, domain::*,
     error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*,
     log::*, mail::*, markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*,
-    reading::*, recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*,
-    terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
+    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
+    text::*, threads::*, time::*, today::*, url::*, word::*,
 };

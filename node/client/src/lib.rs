@@ -30,7 +30,7 @@ use std::{
 
 use allod_api::{
     Call, ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw,
-    Request as _, Url, Watch, read_answer,
+    Request as _, Url, Watch,
 };
 use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
 use allod_messages::{Lang, failure::error_json};
@@ -223,7 +223,7 @@ impl Client {
         deadline: Duration,
     ) -> Pending<'_, A> {
         let answer = self.answer(Request::builder().method(method), url, body, deadline);
-        Box::pin(async { read_answer(&answer.await?).map_err(broken) })
+        Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
     fn answer(&self, builder: Builder, url: Url, body: Body, deadline: Duration) -> Pending<'_, Bytes> {
@@ -286,7 +286,7 @@ impl Client {
             self.scope.note(response.headers());
             return Ok(response);
         }
-        let refusal = read_answer::<ErrorJson>(&json_text(response).await?);
+        let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
         Err(refusal.map_or_else(|_| broken(status), |refusal| ClientError::Answered(Box::new(refusal.error))))
     }
 }
@@ -294,7 +294,7 @@ impl Client {
 /// Reads an answer into the route's type. An answer that does not fit is [`ClientError::Broken`].
 pub fn read<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
-    read_answer(answer.to_string().as_bytes()).map_err(broken)
+    serde_json::from_slice(answer.to_string().as_bytes()).map_err(broken)
 }
 
 fn broken(why: impl ToString) -> ClientError {

@@ -3,7 +3,7 @@
 //! After an update, the node that is still running may be older than this command. Keys that it does not send yet read
 //! as empty.
 
-use allod_api::{Described, read_answer};
+use allod_api::Described;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
@@ -17,9 +17,9 @@ impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
-    match read_answer(answer.to_string().as_bytes()) {
+    match serde_json::from_slice(answer.to_string().as_bytes()) {
         Ok(read) => Ok(read),
-        Err(_) => read_answer(filled(answer, Described::of::<T>()).as_bytes()).map_err(CliError::internal),
+        Err(_) => serde_json::from_slice(filled(answer, Described::of::<T>()).as_bytes()).map_err(CliError::internal),
     }
 }
 

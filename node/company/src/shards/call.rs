@@ -195,7 +195,7 @@ pub async fn read<T: DeserializeOwned>(shard: u8, response: Response, max_bytes:
         return Err(Refused::read(shard, response, max_bytes).await);
     }
     let body = buffered(shard, response.into_body(), max_bytes).await?;
-    Ok(allod_api::read_answer(&body).map_err(|_| Away::InDoubt.at(shard))?)
+    Ok(serde_json::from_slice(&body).map_err(|_| Away::InDoubt.at(shard))?)
 }
 
 /// Reads the body of a shard's response to its end.
