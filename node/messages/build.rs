@@ -1,14 +1,8 @@
 //! Joins all catalogues of a language into one file, so that a new one needs no line of code.
 //!
 //! A phone gets a shorter file, without comments, the commands' help and advice, and the catalogues of `OF_COMPUTERS`.
-//! The whole catalogues and the font of letters are compressed, since they would take 2 MB of the program.
 
 use std::{env, fs, io, path::Path};
-
-use miniz_oxide::deflate::compress_to_vec;
-
-/// The best level of deflate.
-const LEVEL: u8 = 9;
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
 const OF_COMPUTERS: [&str; 26] = [
@@ -49,10 +43,9 @@ fn main() -> io::Result<()> {
         for feature in OF_COMPUTERS {
             short = short.replace(&fs::read_to_string(catalogues.join(format!("{feature}.{name}")))?, "");
         }
-        fs::write(Path::new(&out).join(format!("{name}.deflate")), compress_to_vec(all.as_bytes(), LEVEL))?;
+        fs::write(Path::new(&out).join(name), all)?;
         fs::write(Path::new(&out).join(format!("phone.{name}")), without_help(&short))?;
     }
-    fs::write(Path::new(&out).join("font.deflate"), compress_to_vec(dejavu::sans::regular(), LEVEL))?;
     println!("cargo::rerun-if-changed=catalogues");
     Ok(())
 }

@@ -91,18 +91,8 @@ fn source(lang: Lang) -> String {
     if cfg!(target_arch = "wasm32") {
         return phones_source(lang).to_owned();
     }
-    let compressed: &[u8] = lang.pick(
-        include_bytes!(concat!(env!("OUT_DIR"), "/en.ftl.deflate")),
-        include_bytes!(concat!(env!("OUT_DIR"), "/fr.ftl.deflate")),
-    );
-    String::from_utf8(inflated(compressed)).expect("the catalogues were read as text")
-}
-
-/// A file that `build.rs` has compressed.
-fn inflated(compressed: &[u8]) -> Vec<u8> {
-    let mut bytes = miniz_oxide::inflate::decompress_to_vec(compressed).expect("the file is built in");
-    bytes.shrink_to_fit();
-    bytes
+    lang.pick(include_str!(concat!(env!("OUT_DIR"), "/en.ftl")), include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")))
+        .to_owned()
 }
 
 /// The names of the events that a node reports. Each has a message `event-NAME` in its feature's catalogue.

@@ -16,11 +16,10 @@ use ttf_parser::{Face, GlyphId};
 use unicode_normalization::UnicodeNormalization;
 
 use super::Letter;
-use crate::{inflated, plain};
+use crate::plain;
 
-/// DejaVu Sans.
-static FONT: LazyLock<Vec<u8>> = LazyLock::new(|| inflated(include_bytes!(concat!(env!("OUT_DIR"), "/font.deflate"))));
-static FACE: LazyLock<Face<'static>> = LazyLock::new(|| Face::parse(&FONT, 0).expect("the font is built in"));
+static FACE: LazyLock<Face<'static>> =
+    LazyLock::new(|| Face::parse(dejavu::sans::regular(), 0).expect("the font is built in"));
 const FONT_NAME: Name<'static> = Name(b"ALLODA+DejaVuSans");
 const IDENTITY: SystemInfo<'static> = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"Identity"), supplement: 0 };
 
@@ -191,7 +190,7 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
         .cap_height(scaled(FACE.capital_height().unwrap_or(FACE.ascender())))
         .stem_v(80.0)
         .font_file2(file);
-    let used = subsetter::subset(&FONT, 0, &sheets.subset).expect("the glyphs are this font's own");
+    let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset).expect("the glyphs are this font's own");
     pdf.stream(file, &deflated(&used)).filter(Filter::FlateDecode).pair(Name(b"Length1"), used.len() as i32);
     font
 }
