@@ -40,7 +40,6 @@ use allod_core::{
     lease::Lease,
     limits::{BATCH_EVENTS_MAX, ORDERS_MAX, TICKETS_MAX},
 };
-use allod_home::logging::STEPS;
 use allod_home::{clock::Clock, disk_reserve::Reserve, disk_space::DiskWatch, vault_file, vault_file::VaultFile};
 use allod_network::{NetworkCommand, NetworkEvent};
 use allod_platform::process;
@@ -269,7 +268,7 @@ impl Running {
         let Some(machine) = &mut self.machine else { return Ok(()) };
         let Driver { store, clock, rng, .. } = &mut self.driver;
         let store: &dyn View = &**store;
-        tracing::debug!(target: STEPS, event = %trace::Event(&event));
+        tracing::trace!(event = %trace::Event(&event));
         let step = machine.handle(event, clock.now(), &mut **rng, &steps.view(store))?;
         steps.add(step);
         Ok(())
@@ -316,7 +315,7 @@ impl Running {
     }
 
     fn perform(&mut self, effect: Effect) -> Result<(), ThreadExit> {
-        tracing::debug!(target: STEPS, effect = %trace::Effect(&effect));
+        tracing::trace!(effect = %trace::Effect(&effect));
         match effect {
             Effect::Reply { ticket, outcome } => {
                 // A caller that disconnected loses only its answer.

@@ -1,8 +1,12 @@
-//! The daemon's log, which writes only this project's own lines to stderr.
+//! The daemon's log, which goes to stderr.
 //!
-//! Libraries log addresses and peers, so their lines are filtered out at every level. Our own lines contain no value,
-//! path, address or name. `ALLOD_LOG` sets the level: `off`, `error`, `warn`, `info` (the default), `debug` or `trace`.
+//! No line contains a value, path, address or name. Libraries do log those, so their warnings and errors are redacted,
+//! and their other lines are dropped.
+//!
+//! `ALLOD_LOG` sets the level: `off`, `error`, `warn`, `info` (the default), `debug` or `trace`.
 //! Warnings that other nodes can cause are rate-limited by [`allod_core::log_limiter`].
+
+mod libraries;
 
 use std::{
     env,
@@ -14,21 +18,22 @@ use tracing_subscriber::{
     filter::{LevelFilter, Targets},
     fmt::{self, MakeWriter},
     layer::SubscriberExt,
-    util::SubscriberInitExt,
 };
 
+use self::libraries::LibraryLog;
+
 const LEVEL: &str = "ALLOD_LOG";
-/// Lines are let through only from the crates whose names begin with this.
+/// Lines are written in full only from the crates whose names begin with this.
 const OURS: &str = "allod";
-/// The target of the engine's steps, which only `trace` shows. They are logged at the level `debug`, because the level
-/// below it is not compiled: libraries have hundreds of such lines.
-pub const STEPS: &str = "allod_steps";
 
 /// Starts logging, unless it has been started already.
 pub fn start() {
     let colours = io::stderr().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
-    let layer = layer(io::stderr, level(env::var(LEVEL).ok().as_deref()), colours);
-    let _ = tracing_subscriber::registry().with(layer).try_init();
+    let level = level(env::var(LEVEL).ok().as_deref());
+    let subscriber = tracing_subscriber::registry().with(layer(io::stderr, level, colours));
+    if tracing::subscriber::set_global_default(subscriber).is_ok() {
+        LibraryLog::new(io::stderr).install_as_logger(level);
+    }
 }
 
 fn level(word: Option<&str>) -> LevelFilter {
@@ -44,11 +49,13 @@ fn level(word: Option<&str>) -> LevelFilter {
 
 fn layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry>
 where
-    W: for<'a> MakeWriter<'a> + Send + Sync + 'static,
+    W: for<'a> MakeWriter<'a> + Clone + Send + Sync + 'static,
 {
-    let steps = if level == LevelFilter::TRACE { level } else { LevelFilter::OFF };
-    let ours = Targets::new().with_target(OURS, level).with_target(STEPS, steps);
-    fmt::layer().with_writer(writer).with_ansi(colours).with_filter(ours)
+    let ours = Targets::new().with_target(OURS, level);
+    let libraries = LibraryLog::new(writer.clone()).into_layer(level);
+    let own_lines = fmt::layer().with_writer(writer).with_ansi(colours).with_filter(ours);
+    // `and_then` would apply the level of the libraries to both.
+    vec![own_lines.boxed(), libraries.boxed()]
 }
 
 #[cfg(test)]
@@ -83,19 +90,52 @@ mod tests {
     }
 
     #[test]
-    fn lines_of_libraries_are_not_let_through_at_any_level() {
+    fn a_warning_of_a_library_shows_its_place_and_none_of_its_values() {
         let text = said(LevelFilter::TRACE, || {
-            tracing::error!(target: "libp2p_swarm", "dialled /ip4/192.0.2.1/tcp/1");
-            tracing::error!(target: "quinn", "an address");
-            tracing::debug!(target: "allod_daemon", "ours");
+            let _span = tracing::error_span!(target: "libp2p_swarm", "dial", peer = "canary").entered();
+            tracing::error!(target: "libp2p_swarm", "dialled canary");
+            tracing::warn!(target: "quinn", address = "canary");
+            tracing::info!(target: "quinn", "canary");
+            tracing::trace!(target: "allod_daemon", "ours");
         });
-        assert_eq!((text.lines().count(), text.contains("ours")), (1, true), "{text}");
+        assert_eq!(text.lines().count(), 3, "{text}");
+        assert_eq!(text.matches(module_path!()).count(), 2, "{text}");
+        assert!(text.contains("ours") && !text.contains("canary"), "{text}");
     }
 
     #[test]
-    fn only_the_level_trace_shows_the_steps_of_the_engine() {
-        let shows = |level| said(level, || tracing::debug!(target: STEPS, "a step")).contains("a step");
-        assert_eq!([LevelFilter::DEBUG, LevelFilter::TRACE].map(shows), [false, true]);
+    fn the_level_also_applies_to_libraries() {
+        let lines = |level| said(level, || tracing::warn!(target: "quinn", "a warning")).lines().count();
+        assert_eq!([LevelFilter::OFF, LevelFilter::ERROR, LevelFilter::WARN].map(lines), [0, 0, 1]);
+    }
+
+    #[test]
+    fn a_flood_of_warnings_takes_few_lines_and_hides_no_other() {
+        let text = said(LevelFilter::INFO, || {
+            for _ in 0..10_000 {
+                tracing::warn!(target: "quinn", "provoked");
+            }
+            tracing::error!(target: "quinn", "another");
+        });
+        assert_eq!(text.matches("WARN").count(), 14, "{text}");
+        assert!(text.contains("times=8192") && text.contains("ERROR"), "{text}");
+    }
+
+    #[test]
+    fn a_line_from_the_log_crate_keeps_its_text_only_if_that_is_constant() {
+        if is_alone() {
+            start();
+            let value = String::from("canary");
+            log::warn!("a constant text");
+            log::error!(target: value.as_str(), "cannot open {value}");
+            log::info!("canary");
+            return;
+        }
+        let name = "logging::tests::a_line_from_the_log_crate_keeps_its_text_only_if_that_is_constant";
+        let child = alone("export ALLOD_LOG=trace", name).output().unwrap();
+        let text = String::from_utf8_lossy(&child.stderr);
+        assert!(text.contains("a constant text") && text.contains("ERROR"), "{text}");
+        assert!(!text.contains("canary"), "{text}");
     }
 
     #[test]

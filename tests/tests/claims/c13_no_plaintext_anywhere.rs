@@ -158,7 +158,7 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
             let said = node.said();
             // Else nothing was logged at all, and the scan says nothing.
             assert!(
-                said.contains("allod_steps") || said.lines().count() > 20,
+                said.contains("TRACE") || said.lines().count() > 20,
                 "{engine}: {} lines logged",
                 said.lines().count()
             );
