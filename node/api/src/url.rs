@@ -1,5 +1,10 @@
 //! Paths with queries, for requests and for the links of the page.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
+/// All but the unreserved characters of RFC 3986.
+const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+
 /// A path with its query, escaped where it must be.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Url(String);
@@ -21,7 +26,7 @@ impl Url {
     #[must_use]
     pub fn part(mut self, part: &str) -> Self {
         self.0.push('/');
-        escape(part, &mut self.0);
+        self.0.extend(utf8_percent_encode(part, ESCAPED));
         self
     }
 
@@ -39,7 +44,7 @@ impl Url {
         self.0.push(if self.0.contains('?') { '&' } else { '?' });
         self.0.push_str(name);
         self.0.push('=');
-        escape(value, &mut self.0);
+        self.0.extend(utf8_percent_encode(value, ESCAPED));
         self
     }
 
@@ -56,15 +61,5 @@ impl Url {
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
-    }
-}
-
-fn escape(text: &str, into: &mut String) {
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
-            into.push(char::from(byte));
-        } else {
-            into.push_str(&format!("%{byte:02X}"));
-        }
     }
 }

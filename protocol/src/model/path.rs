@@ -141,9 +141,7 @@ impl RecordId {
                 next.push(character);
             } else {
                 let mut utf8 = [0; 4];
-                for byte in character.encode_utf8(&mut utf8).bytes() {
-                    next.push_str(&format!("%{byte:02X}"));
-                }
+                next.extend(character.encode_utf8(&mut utf8).bytes().map(percent_encoding::percent_encode_byte));
             }
             if escaped.len() + next.len() > RECORD_ID_MAX_BYTES {
                 break;

@@ -14,6 +14,7 @@ use axum::{
 };
 use data_encoding::BASE64;
 use futures::{StreamExt, stream};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::store;
 use crate::server::{
@@ -73,8 +74,10 @@ fn headers(name: &str, size_bytes: u64) -> [(&'static str, String); 5] {
 
 /// The header that has a browser save the file under this name (RFC 6266).
 fn disposition(name: &str) -> String {
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'_').remove(b'-');
+
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);
-    let escape = |byte: u8| if is_plain(byte.into()) { char::from(byte).to_string() } else { format!("%{byte:02X}") };
-    let (plain, escaped) = (name.replace(|letter| !is_plain(letter), "-"), String::from_iter(name.bytes().map(escape)));
+    let plain = name.replace(|letter| !is_plain(letter), "-");
+    let escaped = utf8_percent_encode(name, ESCAPED);
     format!("attachment; filename=\"{plain}\"; filename*=UTF-8''{escaped}")
 }
