@@ -401,9 +401,7 @@ impl Engine {
 impl Live {
     /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        crate::operations::migrate_ids::older_home(tx)?;
-        crate::sharing::gift::acceptance::older_home(tx)?;
-        crate::record::packing::older_home(tx)?;
+        crate::operations::layout::check(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
         self.settings.platform.adopt(tx)?;
         if self.settings.kind == NodeKind::Vendor {

@@ -8,7 +8,7 @@ pub mod files;
 pub(crate) mod identities;
 pub(crate) mod import_digests;
 pub mod labels;
-pub(crate) mod packing;
+mod packing;
 pub(crate) mod writing;
 
 use std::collections::BTreeSet;

@@ -37,10 +37,9 @@ const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The tags of a row and of the final count.
 const ROW: u8 = 1;
 const END: u8 = 0;
-/// The content version. Version 1 has no listen addresses, and 2 no announced ones. Version 3 has no packs, which an
-/// older program would restore and then overlook. Version 4 has no gateway, and is still written where there is none,
-/// so that an older program can restore it.
+/// The content version.
 const VERSION: u32 = 5;
+/// The oldest version that is read. It is written for a node without a gateway.
 const WITHOUT_GATEWAY: u32 = 4;
 
 /// The metadata that precedes the rows.
@@ -55,8 +54,8 @@ pub struct About {
     pub kind: KindWord,
     /// Whether the node forwards other nodes' hints, if its settings say so explicitly.
     pub carry: Option<bool>,
-    /// The listen addresses, which version 1 lacks.
-    pub listen: Option<Vec<String>>,
+    /// The listen addresses.
+    pub listen: Vec<String>,
     /// The addresses that are announced instead of the listen addresses.
     pub announce: Vec<String>,
     /// The lines of the settings' table `[gateway]`. They name its certificate and key, and hold neither.
@@ -70,7 +69,8 @@ impl About {
     /// That of a node with the settings of a person's new computer, before its time and counts are known.
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord) -> Self {
-        let (at, listen) = (Timestamp::default(), Some(LISTEN_HERE.map(str::to_owned).to_vec()));
+        let at = Timestamp::default();
+        let listen = LISTEN_HERE.map(str::to_owned).to_vec();
         let (announce, gateway) = (Vec::new(), String::new());
         Self { at, node, name, kind, carry: None, listen, announce, gateway, records: 0, peers: 0 }
     }
@@ -96,7 +96,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let mut writer = Self { out, rng, sealer, part, rows: 0, size_bytes: header.len() as u64 };
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
-        let listen = about.listen.as_deref().unwrap_or_default().join("\n");
+        let listen = about.listen.join("\n");
         let version = if about.gateway.is_empty() { WITHOUT_GATEWAY } else { VERSION };
         writer.push(&version.to_le_bytes())?;
         writer.push(&about.at.as_millis().to_le_bytes())?;
@@ -216,6 +216,8 @@ pub enum ReadError {
     NoBackup,
     #[error("the backup, or the home in it, has version {version}, which is newer than this program")]
     Newer { version: u64 },
+    #[error("the backup has the layout of an older program")]
+    Older,
     /// It was truncated, modified, or spliced from several backups.
     #[error("the backup is damaged")]
     Damaged,
@@ -258,6 +260,9 @@ impl<R: Read> ClosedBackup<R> {
         if version > VERSION {
             return Err(ReadError::Newer { version: version.into() });
         }
+        if version < WITHOUT_GATEWAY {
+            return Err(ReadError::Older);
+        }
         let mut about = About {
             at: Timestamp::from_millis(u64::from_le_bytes(rows.array()?)),
             node: rows.text(PETNAME_MAX_BYTES)?,
@@ -275,17 +280,10 @@ impl<R: Read> ClosedBackup<R> {
             },
             records: u64::from_le_bytes(rows.array()?),
             peers: u64::from_le_bytes(rows.array()?),
-            listen: None,
-            announce: Vec::new(),
+            listen: rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect(),
+            announce: rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect(),
             gateway: String::new(),
         };
-        if version > 1 {
-            let listen = rows.text(CONFIG_MAX_BYTES as usize)?;
-            about.listen = Some(listen.lines().map(str::to_owned).collect());
-        }
-        if version > 2 {
-            about.announce = rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect();
-        }
         if version > WITHOUT_GATEWAY {
             about.gateway = rows.text(CONFIG_MAX_BYTES as usize)?;
         }
@@ -428,7 +426,7 @@ mod tests {
             name: "Zoë".to_owned(),
             kind: KindWord::Vendor,
             carry: Some(false),
-            listen: Some(vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()]),
+            listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()],
             announce: Vec::new(),
             gateway: String::new(),
             records: 3,
@@ -506,7 +504,7 @@ mod tests {
         for (kind, announce, gateway) in
             [(KindWord::Person, Vec::new(), String::new()), (KindWord::Vendor, names, gateway)]
         {
-            let about = About { kind, carry: None, listen: Some(Vec::new()), announce, gateway, ..about() };
+            let about = About { kind, carry: None, listen: Vec::new(), announce, gateway, ..about() };
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();
@@ -517,7 +515,7 @@ mod tests {
     }
 
     #[test]
-    fn backups_from_before_packs_are_read() {
+    fn backups_from_before_packs_are_refused_as_older() {
         for (version, lists) in [(1_u32, 0), (2, 1), (3, 2)] {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
@@ -529,8 +527,7 @@ mod tests {
             writer.push_long(b"the vault", 9).unwrap();
             writer.row(b"Ra", b"loose").unwrap();
             let made = Made { phrase, file: writer.end().unwrap().0 };
-            let (_, vault, rows) = made.read(&made.file).unwrap();
-            assert_eq!((vault, rows), (b"the vault".to_vec(), vec![(b"Ra".to_vec(), b"loose".to_vec())]));
+            assert!(matches!(made.read(&made.file), Err(ReadError::Older)), "version {version}");
         }
     }
 

@@ -20,15 +20,8 @@ const KEPT_MAX: usize = 128;
 const RECORDS_MAX: usize = 16_384;
 
 /// The tables of a person's records, loans and relationships. A removal ends with a job, which replaces a key.
-const OWN_TABLES: [Table; 7] = [
-    Table::Records,
-    Table::RecordPacks,
-    Table::Grants,
-    Table::Suspended,
-    Table::Relationships,
-    Table::Devices,
-    Table::Jobs,
-];
+const OWN_TABLES: [Table; 6] =
+    [Table::RecordPacks, Table::Grants, Table::Suspended, Table::Relationships, Table::Devices, Table::Jobs];
 
 /// The relationships and records that changed last.
 #[derive(Default)]

@@ -29,6 +29,7 @@ allod_protocol::refusals! {
     /// The system does not say which user calls the page, so the page lets nobody in.
     CallerUnknown { } = "node-caller-unknown", Failed;
     HomeNewer { version: Number } = "node-home-newer", Failed;
+    HomeOlder { } = "node-home-older", Failed;
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
     /// The home or its store was moved while the node ran.
     HomeMoved { home: Text } = "node-home-moved", Failed;
@@ -390,6 +391,7 @@ allod_protocol::refusals! {
     BackupFolder { folder: Text, why: Text } = "node-backup-folder", Failed;
     NoBackup { path: Text } = "node-no-backup", Invalid;
     BackupNewer { path: Text, version: Number } = "node-backup-newer", Failed;
+    BackupOlder { path: Text } = "node-backup-older", Failed;
     BackupDamaged { path: Text } = "node-backup-damaged", Damaged;
     BackupWrongPhrase { path: Text } = "node-backup-wrong-phrase", Locked;
     NoMarketBackup { market: Text } = "node-no-market-backup", NotFound;
@@ -458,6 +460,7 @@ impl From<StoreFault> for Failure {
             StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail }.into(),
             StoreFault::Full => Refusal::DiskFull {}.into(),
             StoreFault::Io { detail } => NodeRefusal::StoreIo { detail }.into(),
+            StoreFault::Older => NodeRefusal::HomeOlder {}.into(),
         }
     }
 }

@@ -97,7 +97,10 @@ impl<R: Read> Opened<R> {
         }
         store.commit(&batch).and_then(|()| store.check())?;
         let (vault, kind, now) = (&self.vault, self.about.kind.into_kind(), clock());
-        step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?;
+        match step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after)) {
+            Err(StoreFault::Older) => return Err(read_failure(&self.path, ReadError::Older)),
+            begun => begun?,
+        }
         let mut tx = Tx::new(store, vault, rng, now);
         DROPPED.into_iter().for_each(|name| tx.delete(&Key::meta(name)));
         let (writes, _) = tx.finish();
@@ -128,6 +131,7 @@ fn read_failure(path: &str, error: ReadError) -> Failure {
         ReadError::File(error) => NodeRefusal::BackupUnread { path, detail: error.to_string() },
         ReadError::NoBackup => NodeRefusal::NoBackup { path },
         ReadError::Newer { version } => NodeRefusal::BackupNewer { path, version },
+        ReadError::Older => NodeRefusal::BackupOlder { path },
         ReadError::Damaged => NodeRefusal::BackupDamaged { path },
         ReadError::WrongPhrase => NodeRefusal::BackupWrongPhrase { path },
     }

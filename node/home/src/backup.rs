@@ -44,7 +44,7 @@ pub struct BackupFile {
 #[must_use]
 pub fn about(settings: &Settings) -> About {
     let Settings { node, name, kind, carry, listen, announce, .. } = settings.clone();
-    About { carry, listen: Some(listen), announce, gateway: settings.gateway.to_text(), ..About::new(node, name, kind) }
+    About { carry, listen, announce, gateway: settings.gateway.to_text(), ..About::new(node, name, kind) }
 }
 
 /// The failure for a backup file that could not be created or written.

@@ -46,7 +46,7 @@ pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
 pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
-/// The home format that this program writes, and the newest that it reads. Format 1 has no packs.
+/// The home format that this program reads and writes.
 pub const FORMAT: u32 = 2;
 
 /// The end of a company's settings file.
@@ -129,7 +129,7 @@ pub struct StoreSettings {
 /// The part of the settings that every version has.
 #[derive(Deserialize)]
 struct AnyFormat {
-    format: toml::Spanned<u32>,
+    format: u32,
 }
 
 /// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
@@ -244,15 +244,6 @@ impl Settings {
         })
     }
 
-    /// Marks an older home as one of this format, so that an older program refuses it. Such a program would overlook
-    /// the packs, so this comes before the first step. The rest of the file stays as its owner wrote it.
-    pub fn raise_format(&self, home: &Path) -> Result<(), Failure> {
-        if self.format == FORMAT {
-            return Ok(());
-        }
-        edit(home, |text, AnyFormat { format }| text.replace_range(format.span(), &FORMAT.to_string()))
-    }
-
     /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
     #[must_use]
     pub fn listens(&self) -> Vec<String> {
@@ -302,11 +293,15 @@ impl Settings {
             NodeRefusal::BadSettings { path: shown(path), why: format!("line {line}: {}", error.message()) }
         };
         let AnyFormat { format } = toml::from_str(text).map_err(bad)?;
-        let format = format.into_inner();
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
         }
-        Ok(toml::from_str(text).map_err(bad)?)
+        let settings: Self = toml::from_str(text).map_err(bad)?;
+        // The format says nothing about rows in PostgreSQL, which the engine checks when it opens them.
+        if settings.format < FORMAT && settings.store.postgres.is_none() {
+            return Err(NodeRefusal::HomeOlder {}.into());
+        }
+        Ok(settings)
     }
 
     /// The file as `init` writes it.
@@ -461,14 +456,14 @@ mod tests {
     #[test]
     fn settings_that_are_no_text_are_bad_settings() {
         let home = tempfile::tempdir().unwrap();
-        fs::write(home.path().join(FILE), b"format = 1\nnode = \"\xff\"\n").unwrap();
+        fs::write(home.path().join(FILE), b"format = 2\nnode = \"\xff\"\n").unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
         assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage));
     }
 
     #[test]
     fn settings_left_out_have_defaults() {
-        let read = read("format = 1\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        let read = read("format = 2\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
         assert_eq!((read.listen.len(), read.store.engine, read.carries()), (4, EngineName::Sled, false));
     }
 
@@ -490,7 +485,7 @@ mod tests {
         let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
-            ("format = 1\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(), "[store]\n"),
+            ("format = 2\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(), "[store]\n"),
         ] {
             fs::write(&path, &before).unwrap();
             let listen = Settings::let_others_reach(home.path(), 12_345).unwrap();

@@ -87,9 +87,7 @@ fn fill(
 fn settings_of(about: &About, engine: EngineName) -> Settings {
     let mut settings = Settings::new(about.node.clone(), about.name.clone(), about.kind, ports::free(&mut rng()));
     settings.carry = about.carry;
-    if let Some(listen) = &about.listen {
-        settings.listen.clone_from(listen);
-    }
+    settings.listen.clone_from(&about.listen);
     settings.announce.clone_from(&about.announce);
     settings.store.engine = engine;
     settings

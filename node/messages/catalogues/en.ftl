@@ -64,6 +64,8 @@ node-caller-unknown = This system doesn’t tell Allod which user is connecting 
  }
 node-home-newer = This data was saved by a newer version of Allod (format { $version }). It hasn’t been changed.
     .try = a newer version of Allod
+node-home-older = This data was saved by an older version of Allod, and this version can’t read it. It hasn’t been changed.
+    .try = run it unlocked for a few minutes with Allod built from commit 5cbe43c3, which converts it, then start this version again
 node-home-io = { $path } couldn’t be read or written: { $detail }.
     .try = allod doctor
 node-home-moved = { $home } was moved, replaced or removed while Allod was running, so Allod stopped.

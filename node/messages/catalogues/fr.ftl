@@ -65,6 +65,8 @@ node-caller-unknown = Ce système ne dit pas à Allod quel utilisateur se connec
  }
 node-home-newer = Ces données viennent d’une version plus récente d’Allod (format { $version }). Elles n’ont pas été modifiées.
     .try = une version plus récente d’Allod
+node-home-older = Ces données viennent d’une ancienne version d’Allod, et celle-ci ne peut pas les lire. Elles n’ont pas été modifiées.
+    .try = ouvrez-les avec Allod compilé au commit 5cbe43c3, laissez-le déverrouillé quelques minutes pour qu’il les convertisse, puis relancez cette version
 node-home-io = { $path } n’a pas pu être lu ou écrit : { $detail }.
     .try = allod doctor
 node-home-moved = { $home } a été déplacé, remplacé ou retiré en cours d’utilisation. Allod s’est arrêté.

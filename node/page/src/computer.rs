@@ -244,7 +244,7 @@ impl Features for Computer {
     fn backups<'c>(&self, context: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
         Box::pin(async {
             let backups = context.call(ShowBackups::new()).await?;
-            let last = time(&backups.last).or_else(|| time(&context.page.place().copied));
+            let last = time(&backups.last);
             Ok((last, daily_backups::setting(context, &backups)))
         })
     }

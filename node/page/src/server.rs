@@ -78,9 +78,6 @@ pub(crate) struct Place {
     name: String,
     port: u16,
     lang: String,
-    /// When an earlier version last saved a backup, in RFC 3339.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) copied: Option<String>,
     /// Whether the person chose to unlock Allod with the keyring.
     #[serde(default)]
     keyring: bool,

@@ -104,9 +104,7 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
     // Another program may take the space that was released before the store does.
     let open = |must_exist| {
         let again = |fault| if fault == StoreFault::Full { attempt(must_exist) } else { Err(fault) };
-        let store = attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)?;
-        let _released = Reserve::of(dir).release(0);
-        settings.raise_format(dir).map(|()| store)
+        attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)
     };
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);

@@ -68,14 +68,15 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_home_of_an_older_program_is_closed_to_it_from_the_first_start_and_keeps_its_settings() {
+async fn a_home_of_an_older_program_is_refused_untouched() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    let text = format!("# Was format = 1.\n{}", fs::read_to_string(&settings).unwrap());
-    fs::write(&settings, text.replace("format = 2", "format = 1")).unwrap();
-    let daemon = home.start(&script(), None).await;
-    assert_eq!(fs::read_to_string(&settings).unwrap(), text);
-    stopped(daemon).await;
+    let text = fs::read_to_string(&settings).unwrap().replace("format = 2", "format = 1");
+    fs::write(&settings, text).unwrap();
+    let before = files(&home.dir());
+    let failure = refused(home.parts(&script(), None)).await;
+    assert_eq!(failure, NodeRefusal::HomeOlder {}.into());
+    assert_eq!(files(&home.dir()), before);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

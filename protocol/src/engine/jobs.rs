@@ -5,7 +5,6 @@ use crate::{
     dispatch::admission,
     model::limits::{SELECTORS_MAX, STEP_MAX_BYTES},
     peer::{backlog::Backlog, case::Case, relationship::Relationship},
-    record::packing,
     sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
         job::{Announce, Job, ResealStage, Round},
@@ -64,10 +63,7 @@ impl Job {
                 None => tx.delete(key),
                 after => tx.put(key, &Self::TellFollowers { after }),
             },
-            Self::Pack { after } => match packing::step(tx, after)? {
-                None => tx.delete(key),
-                after => tx.put(key, &Self::Pack { after }),
-            },
+            Self::Pack { .. } => tx.delete(key),
             // It needs the sessions, so `Live::job` runs it.
             Self::GiveAgain { .. } => {}
             Self::DropDue { grant } => {
@@ -160,8 +156,6 @@ impl Live {
             }
             // Each follower catches up at the next connection.
             Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
-            // Loose rows can be read, so the room is left to what needs it. The next start packs them.
-            Some((key, Job::Pack { .. })) if self.is_short_of_room || self.is_disk_full => tx.delete(&key),
             Some((key, Job::GiveAgain { after })) => {
                 match self.give_again_to_some(tx, after)? {
                     None => tx.delete(&key),

@@ -141,7 +141,7 @@ pub fn begin(
     let mut tx = Tx::new(view, vault, rng, now);
     let (after, mut signer) = cursor.map_or((None, None), |cursor| (Some(cursor.after), cursor.signer));
     if after.is_none() {
-        crate::operations::migrate_ids::older_home(&mut tx)?;
+        crate::operations::layout::check(&tx)?;
         // An invitation that was used after the backup must not be open again.
         tx.delete_all(&Key::table(Table::Invitations))?;
         crate::operations::listing::restored(&mut tx)?;

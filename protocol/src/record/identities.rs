@@ -50,7 +50,7 @@ pub(crate) fn note(tx: &mut Tx<'_>, mark: [u8; 16], known: Known) -> StoreResult
 }
 
 impl Packed for IdentityRow {
-    const LOOSE: Table = Table::Identities;
+    const TABLE: Table = Table::Identities;
     const PACKS: Table = Table::IdentityPacks;
 
     fn write_shape(&self, to: &mut Vec<u8>) {

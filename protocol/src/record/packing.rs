@@ -1,30 +1,18 @@
-//! How a record lies in its pack, and the job that packs the records and identities of an older home.
-//!
-//! The job moves each row in one step, and readers find it before and after. So the home is whole and usable
-//! throughout, and a kill costs at most that step.
+//! How a record lies in its pack.
 
-use super::{FieldRow, RecordRow, identities::IdentityRow};
+use super::{FieldRow, RecordRow};
 use crate::{
     model::{
         codec::{append, take_stored},
         limits::FIELDS_PER_RECORD_MAX,
         time::Timestamp,
     },
-    step::{
-        job::Job,
-        pack::Packed,
-        store::StoreResult,
-        table::{Key, Table},
-        tx::Tx,
-    },
+    step::{pack::Packed, table::Table},
 };
-
-/// The id of the one job. Those of resealing end in zeros.
-const JOB: [u8; 16] = *b"\0packing of rows";
 
 /// Records that one page of an import made have the same shape: all but their ids and values.
 impl Packed for RecordRow {
-    const LOOSE: Table = Table::Records;
+    const TABLE: Table = Table::Records;
     const PACKS: Table = Table::RecordPacks;
 
     fn write_shape(&self, to: &mut Vec<u8>) {
@@ -54,27 +42,3 @@ impl Packed for RecordRow {
         (shape.is_empty() && rest.is_empty()).then_some(Self { kind, id, last_version, fields })
     }
 }
-
-/// Starts the job if the home has loose rows. One that was interrupted begins again with those that are left.
-pub(crate) fn older_home(tx: &mut Tx<'_>) -> StoreResult<()> {
-    if tx.had_rows(Table::Records)? || tx.had_rows(Table::Identities)? {
-        tx.put(&Key::job(JOB), &Job::Pack { after: None });
-        tx.note_job();
-    }
-    Ok(())
-}
-
-/// Packs the next rows, records first. Returns the cursor, or `None` at the end.
-pub(crate) fn step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StoreResult<Option<Vec<u8>>> {
-    let table = after.as_deref().and_then(Table::of);
-    let after = after.map(Key::from_stored);
-    let last = if table == Some(Table::Identities) {
-        tx.pack_loose::<IdentityRow>(after.as_ref())?
-    } else {
-        tx.pack_loose::<RecordRow>(after.as_ref())?.or(Some(Key::table(Table::Identities)))
-    };
-    Ok(last.map(|key| key.as_bytes().to_vec()))
-}
-
-#[cfg(test)]
-mod tests;

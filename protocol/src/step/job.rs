@@ -46,7 +46,7 @@ pub enum Job {
     AskEverybody,
     /// Send the changes of our standing offers to those who follow them.
     TellFollowers { after: Option<RelationshipId> },
-    /// Move the records and identities of a home of format 1 into packs, from behind this key.
+    /// Does nothing. Jobs are stored by the number of their variant, so this one keeps its place.
     Pack { after: Option<Vec<u8>> },
     /// Resume the gifts and loans to the customers who were heard before the company's review of a restore.
     GiveAgain { after: Option<RelationshipId> },

@@ -16,7 +16,7 @@
 use std::{ops::Range, rc::Rc};
 
 use allod_crypto::Zeroizing;
-use serde::{Serialize, de::DeserializeOwned};
+use serde::Serialize;
 
 use crate::{
     model::codec::{append, length_of, take_stored},
@@ -36,10 +36,10 @@ const WITHIN_BUCKET: u128 = u128::MAX >> 8;
 /// Decrypted bytes, which are wiped when their last user ends.
 pub(super) type Plain = Rc<Zeroizing<Vec<u8>>>;
 
-/// A row that is stored in packs. Its serde form is the row of its own that it had in a home of format 1.
-pub(crate) trait Packed: Serialize + DeserializeOwned {
-    /// The table of the row's key, in which only such a home has rows.
-    const LOOSE: Table;
+/// A row that is stored in packs. Its serde form only estimates its size.
+pub(crate) trait Packed: Serialize + Sized {
+    /// The table of the row's key, in which nothing is stored.
+    const TABLE: Table;
     /// The table of its packs.
     const PACKS: Table;
 

@@ -26,6 +26,9 @@ pub enum StoreFault {
     /// The operating system refused to read, write or sync.
     #[error("the disk failed: {detail}")]
     Io { detail: String },
+    /// The rows are intact, but in a layout that this program does not read.
+    #[error("the store has the layout of an older program")]
+    Older,
 }
 
 impl StoreFault {

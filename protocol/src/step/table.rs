@@ -5,9 +5,7 @@
 //! [`Scoped`], or comes with the id of its relationship.
 
 use crate::model::{
-    id::{
-        AskId, CodeId, DownloadId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped,
-    },
+    id::{CodeId, DownloadId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
     time::Timestamp,
 };
 
@@ -54,7 +52,7 @@ macro_rules! tables {
 }
 
 tables! {
-    /// Each record with its current fields, in a home of format 1. [`Table::RecordPacks`] has them under these keys.
+    /// The keys of records. The records themselves are in [`Table::RecordPacks`].
     Records = b'R', Padded;
     /// Superseded versions, one row each.
     Versions = b'V', Padded;
@@ -123,13 +121,13 @@ tables! {
     Invitations = b'v', Tight;
     /// The peers that a vendor has to dial, because they lack entries.
     Waiting = b'W', Tight;
-    /// Log id to relationship, in a home from before ids were scoped. [`crate::operations::migrate_ids`] empties it.
+    /// Retired: a store with such rows is refused.
     LogIds = b'l', Tight;
     /// Held grants that have ended by our clock alone, by peer and time, until the peer's head confirms the end.
     Overdue = b'o', Tight;
     /// Digests of the last imported values of fields that were edited or removed since.
     ImportDigests = b'b', Tight;
-    /// Index from a file's identifier or a natural key to its records, until it is in [`Table::IdentityPacks`].
+    /// The keys of the index in [`Table::IdentityPacks`], from a file's identifier or a natural key to its records.
     Identities = b'd', Tight;
     /// The time, files and counts of each import.
     Imports = b'm', Tight;
@@ -480,7 +478,6 @@ keys! {
         Overdue[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()];
     overdue_of(relationship: RelationshipId) = Overdue[relationship.as_bytes()];
     asks_of(relationship: RelationshipId) = Asks[relationship.as_bytes()];
-    ask_id(ask: AskId) = AskIds[ask.as_bytes()];
     uses(relationship: RelationshipId, grant: GrantId, selector: u16, reason: [u8; 16]) =
         Uses[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason];
     uses_of(relationship: RelationshipId) = Uses[relationship.as_bytes()];

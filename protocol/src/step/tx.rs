@@ -450,19 +450,6 @@ impl<'a> Tx<'a> {
         Ok(true)
     }
 
-    /// Moves a row to another key of its table, whatever it holds.
-    pub(crate) fn rename(&mut self, from: &Key, to: &Key, stored: Vec<u8>) -> StoreResult<()> {
-        if Table::of(from.as_bytes()).map(Table::sealing) == Some(Sealing::Raw) {
-            self.put_raw(to, stored);
-        } else {
-            let (_, plain) = open_row(self.vault, from.as_bytes(), &stored)?;
-            self.wrote.forget(to);
-            self.seal(to, &plain);
-        }
-        self.delete(from);
-        Ok(())
-    }
-
     /// Whether the vault holds a bucket's old key beside the one that replaces it.
     #[must_use]
     pub(crate) fn holds_old_key(&self, bucket: u8) -> bool {

@@ -1,78 +1,121 @@
-//! A home from before packs, whose node is killed while it packs the records.
+//! The homes and backups that commit 5cbe43c3 made still open, and earlier layouts are refused.
+//!
+//! `tests/homes/make.py` made the archive. In it Alice lends her city to the shop, and has revoked her email address.
 
-use std::{fs, time::Duration};
+use std::{
+    fs::{self, DirBuilder, File},
+    io,
+    net::TcpListener,
+    os::unix::fs::{DirBuilderExt, OpenOptionsExt},
+};
 
+use allod_core::{
+    backup::{self, About},
+    kind::KindWord,
+};
 use allod_crypto::Vault;
-use allod_harness::{
-    Engine, Node, World, on_both_engines,
-    raw_store::{self, rows},
-    until,
+use allod_harness::{Engine, Node, World, eventually, raw_store, root};
+use allod_protocol::step::{
+    store::Batch,
+    table::{Key, Table},
 };
-use allod_protocol::{
-    model::{
-        codec::Coded,
-        path::RecordPath,
-        time::{Now, Timestamp},
-        value::Value,
-    },
-    record::Counts,
-    step::{
-        table::{Key, Table},
-        tx::Tx,
-    },
-};
-use serde::{Deserialize, Serialize};
+use zip::ZipArchive;
 
-on_both_engines![an_older_home_keeps_every_record_through_kills_while_it_is_packed];
+use super::backup::restored;
 
-const RECORDS: u64 = 3_000;
+/// The address at which the two homes know each other. No [`World`] uses it.
+const HOST: &str = "127.5.0.1";
 
-/// A record as format 1 stored it. A field has a name, 0 for a value that follows, a version, a time and a source.
-#[derive(Serialize, Deserialize)]
-struct OlderRow {
-    path: RecordPath,
-    last_version: u64,
-    fields: Vec<(String, u8, Value, u64, Timestamp, String)>,
-}
-
-impl Coded for OlderRow {}
-
-fn fill_as_format_1(node: &Node, engine: Engine) {
-    let vault = Vault::read(&fs::read(node.home.join("vault")).unwrap()).unwrap().unlock_open().unwrap();
-    let (mut store, mut rng) = (raw_store::open(node, engine), allod_platform::rng());
-    let wall = Timestamp::from_millis(1_700_000_000_000);
-    let mut tx = Tx::new(&*store, &vault, &mut rng, Now { wall, running: Duration::ZERO });
-    for number in 0..RECORDS {
-        let path: RecordPath = format!("note/{number}").parse().unwrap();
-        let key = Key::record(tx.kind_tag(&path.kind), tx.record_tag(&path));
-        let fields = vec![("text".into(), 0, Value::text(format!("note {number}")), 1, wall, "typed".into())];
-        tx.put(&key, &OlderRow { path, last_version: 1, fields });
-    }
-    tx.put(&Key::meta("counts"), &Counts { records: RECORDS, fields: RECORDS });
-    let (batch, _) = tx.finish();
-    store.commit(&batch).unwrap();
-    let settings = node.home.join("config.toml");
-    fs::write(&settings, fs::read_to_string(&settings).unwrap().replace("format = 2", "format = 1")).unwrap();
-}
-
-fn an_older_home_keeps_every_record_through_kills_while_it_is_packed(engine: Engine) {
-    let world = World::new(engine);
-    let mut alice = world.person("alice");
-    alice.stop();
-    fill_as_format_1(&alice, engine);
-    let mut lives = 0;
-    until("all records are packed", 120, || {
-        alice.start();
-        assert_eq!(alice.get(&format!("note/{lives}/text")), format!("note {lives}"));
-        alice.does(&format!("set note/{lives}/text=changed"));
-        alice.kill();
-        lives += 1;
-        rows(&alice, engine, Table::Records) == 0
-    });
-    assert!(fs::read_to_string(alice.home.join("config.toml")).unwrap().contains("format = 2"));
+#[test]
+fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loans_and_revocations() {
+    // The address is fixed, so two runs on one machine take turns.
+    let _turn = eventually("the address is free", 300, || TcpListener::bind((HOST, 4_000)).ok());
+    let world = unpacked();
+    let mut shop = world.nowhere("shop");
+    let mut alice = world.nowhere("alice");
+    shop.listen = vec![format!("/ip4/{HOST}/tcp/4001")];
+    shop.start();
     alice.start();
-    (0..lives).for_each(|number| assert_eq!(alice.get(&format!("note/{number}/text")), "changed"));
-    assert_eq!(alice.does("status")["records"], RECORDS);
-    // This counts the records in the packs.
-    assert_eq!(alice.does("log --verify")["ok"], true);
+
+    assert_intact(&alice, &shop, "active");
+    shop.awaits("contact/me/city", "alice", "Paris");
+    alice.does("set contact/me/city=Lyon contact/me/email=new@example.org");
+    shop.awaits("contact/me/city", "alice", "Lyon");
+    shop.awaits_refusal("contact/me/email", "alice", "revoked");
+    alice.stop();
+    shop.stop();
+
+    let alice = from_backup(&world, "alice");
+    let shop = from_backup(&world, "shop");
+    assert_intact(&alice, &shop, "suspended");
+}
+
+#[test]
+fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes() {
+    let retired = [Table::Records, Table::Identities, Table::LogIds].map(|table| Key::table(table).and(&[7; 16]));
+    for key in retired.into_iter().chain([Key::meta("gifts")]) {
+        let world = unpacked();
+        let alice = world.nowhere("alice");
+        let mut store = raw_store::open(&alice, Engine::Sled);
+        let mut batch = Batch::new();
+        batch.put(key.as_bytes().to_vec(), vec![7; 100]);
+        store.commit(&batch).unwrap();
+        let before = store.scan(&[], None, 100_000).unwrap();
+
+        let file = world.place().join("earlier.backup");
+        let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap()).unwrap().unlock_open().unwrap();
+        let about = About::new("0123abcd".to_owned(), "alice".to_owned(), KindWord::Person);
+        backup::write(File::create(&file).unwrap(), &about, &*store, &vault, &mut allod_platform::rng()).unwrap();
+        drop(store);
+
+        let refused = alice.refused("run");
+        assert!(refused.attempt.contains("5cbe43c3"), "{refused:?}");
+        assert_eq!(raw_store::open(&alice, Engine::Sled).scan(&[], None, 100_000).unwrap(), before);
+
+        let back = world.nowhere("back");
+        let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled).json().unwrap_err();
+        assert!(refused.attempt.contains("restore it with Allod built from commit 5cbe43c3"), "{refused:?}");
+        assert!(!back.home.join("store").exists());
+    }
+}
+
+/// A world with the files of the archive, which only their owner can read.
+fn unpacked() -> World {
+    let world = World::new(Engine::Sled);
+    let mut archive = ZipArchive::new(File::open(root().join("tests/homes/5cbe43c3.zip")).unwrap()).unwrap();
+    for index in 0..archive.len() {
+        let mut entry = archive.by_index(index).unwrap();
+        let path = world.place().join(entry.enclosed_name().unwrap());
+        DirBuilder::new().recursive(true).mode(0o700).create(path.parent().unwrap()).unwrap();
+        let mut file = File::options().write(true).create_new(true).mode(0o600).open(path).unwrap();
+        io::copy(&mut entry, &mut file).unwrap();
+    }
+    world
+}
+
+fn words(world: &World, name: &str) -> String {
+    fs::read_to_string(world.place().join(format!("{name}.words"))).unwrap()
+}
+
+fn from_backup(world: &World, name: &str) -> Node {
+    let node = world.nowhere(&format!("restored-{name}"));
+    let file = world.place().join(format!("{name}.backup"));
+    restored(&node, &file, &words(world, name), Engine::Sled).json().unwrap();
+    node.started()
+}
+
+/// Checks the records, loans and logs of both. `running` is the state in which Alice has the loan of her city.
+fn assert_intact(alice: &Node, shop: &Node, running: &str) {
+    assert_eq!(alice.get("contact/me/city"), "Paris");
+    assert_eq!(alice.get("contact/me/email"), "alice@example.org");
+    assert_eq!(shop.get("note/hours/text"), "mornings");
+
+    for (node, city) in [(alice, running), (shop, "active")] {
+        let grants = node.items("grants");
+        for (path, state) in [("contact/me/city", city), ("contact/me/email", "revoked")] {
+            let grant = grants.iter().find(|grant| grant["selectors"][0] == path).unwrap();
+            assert_eq!(grant["state"], state, "{}: {path}", node.name);
+        }
+        assert_eq!(node.does("log --verify")["ok"], true);
+    }
 }

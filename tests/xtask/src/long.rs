@@ -55,8 +55,11 @@ fn links() -> Done {
     shell::run(cargo("doc --workspace --no-deps --document-private-items").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-/// The program of an earlier commit. It is built from git's history, unless `target/older/allod-COMMIT` exists.
-fn kept(commit: &str) -> Done<PathBuf> {
+/// The program of the commit that `tests/older` names. It is built from git's history, unless
+/// `target/older/allod-COMMIT` exists.
+fn kept() -> Done<PathBuf> {
+    let named = fs::read_to_string(root().join("tests/older"))?;
+    let commit = named.trim();
     let folder = shell::target().join("older");
     let (kept, source) = (folder.join(format!("allod-{commit}")), folder.join("source"));
     if !kept.exists() {
@@ -71,16 +74,13 @@ fn kept(commit: &str) -> Done<PathBuf> {
 }
 
 fn update() -> Done {
-    /// The commit whose company is updated.
-    const FROM: &str = "6747fb5d89fca1a01ccce6b9ff495a46fc317f2c";
-    let older = kept(FROM)?;
+    let older = kept()?;
     shell::run(&mut cargo("build --release --workspace --bin allod --bin faults"))?;
     shell::run(command(built("faults"), "update --soak --strict --customers 24 --older-exe").arg(older))
 }
 
-/// The kept binary is built from the commit that `tests/older` names.
 fn older() -> Done {
-    let kept = kept(fs::read_to_string("tests/older")?.trim())?;
+    let kept = kept()?;
     build_shipped()?;
     let story = root().join("../shared/checks/story");
     ["ALLOD_SHOP", "ALLOD_ALICE"].iter().try_for_each(|side| shell::run(command(&story, "").env(side, &kept)))

@@ -158,7 +158,7 @@ impl Move {
         if let Some(text) = &self.switch {
             home::replace_file(&path, text.as_bytes()).with_path(&path)?;
         }
-        self.settings.raise_format(self.home.dir())
+        Ok(())
     }
 }
 

@@ -3,11 +3,7 @@
 //! Each must be answered as if the other did not exist.
 
 use super::*;
-use crate::{
-    operations::migrate_ids::move_rows,
-    peer::relationship::PeerRef,
-    step::command::{self, AskState, NodeKind, Purge},
-};
+use crate::step::command::{self, AskState, NodeKind, Purge};
 
 fn two() -> (Ours, Vec<Peer>) {
     Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired)
@@ -102,27 +98,4 @@ fn the_nonce_of_a_read_from_another_peer_is_passed_over_like_any_unknown_one() {
     let served = Served { grant: id(), selector: 0, record: None, nonce, outcome: ServedOutcome::Nothing };
     assert!(peers[1].claims(&mut ours, &Body::Served(served), None).is_some());
     assert!(ours.replies.is_empty(), "the read still waits for its own peer");
-}
-
-#[test]
-fn a_home_that_stored_rows_under_plain_ids_goes_on() {
-    let (mut ours, mut peer) = one(PeerState::Paired);
-    let (body, payload) = granted(id());
-    peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    let (body, payload) = cells(vec![cell(&mut peer, 1, 0, 1)]);
-    peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    ours.begins_again_with(|tx| {
-        let with = Relationship::load(tx, peer.ours).unwrap();
-        let logs: [[u8; 16]; 2] = [with.my_log.into(), with.their_log.into()];
-        for plain in logs.into_iter().chain([id().into()]) {
-            move_rows(tx, Table::ALL, with.id.scope(plain).as_bytes(), &plain).unwrap();
-        }
-        for log in logs {
-            tx.put(&Key::table(Table::LogIds).and(&log), &PeerRef(with.id));
-        }
-        tx.put(&Key::grant_id(id()), &PeerRef(with.id));
-    });
-    assert_eq!(reads(&mut ours, &peer), Ok("version 1".to_owned()));
-    assert!(ours.does(view::GrantDetail { grant: id().to_string() }).is_ok());
-    assert!(matches!(ours.does(view::Verify { peer: None }), Ok(Some(logs)) if logs.ok));
 }

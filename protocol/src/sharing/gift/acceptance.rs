@@ -44,7 +44,7 @@ struct DecisionRow {
 #[derive(Debug, Serialize, Deserialize)]
 struct AnsweredRow([u8; 8]);
 
-/// Migration state for gifts that arrived before acceptance was introduced.
+/// Separates the loans that need a gift to be accepted from those that an older program made.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct EraRow {
     /// Loans from before this count were made and shown to the person when every gift counted. They are left unchanged.
@@ -68,21 +68,6 @@ pub(super) fn advance(tx: &mut Tx<'_>) -> StoreResult<u64> {
     tx.put(&Key::meta("gifts"), &super::CountRow(noted));
     tx.put(&Key::meta("gifts-era"), &row);
     Ok(noted)
-}
-
-/// Records the givers of gifts that an earlier release received, so that those gifts also wait for acceptance. It does
-/// nothing in any other home.
-pub(crate) fn older_home(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let known = era(tx)?;
-    if known.as_ref().map_or(0, |known| known.noted) == count(tx)? {
-        return Ok(());
-    }
-    for grant in Grant::all(tx)?.iter().filter(|grant| is_gift(grant)) {
-        note_giver(tx, grant)?;
-    }
-    let noted = advance(tx)?;
-    tx.put(&Key::meta("gifts-era"), &EraRow { loans_from: known.map_or(noted, |known| known.loans_from), noted });
-    Ok(())
 }
 
 fn is_gift(grant: &Grant) -> bool {

@@ -2,25 +2,14 @@
 //!
 //! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many rows is cheap if
 //! their tags are neighbours, and costs a pack for each if they are not.
-//!
-//! A home of format 1 has loose rows, each under its own key. A row is either loose or packed, never both. Readers look
-//! in both places until [`Tx::pack_loose`] has moved the last one.
 
 use std::{cell::RefCell, collections::BTreeMap, ops::Bound, rc::Rc};
 
-use serde::{Deserialize, Serialize};
-
-use super::{Tx, unreadable, unseal};
-use crate::{
-    model::{
-        codec::Coded,
-        limits::{STEP_MAX_BYTES, STEP_WRITES_MAX},
-    },
-    step::{
-        pack::{Member, Pack, Packed, bucket_end, bucket_start, group_of, moved, tag_of},
-        store::{StoreFault, StoreResult},
-        table::{Key, Table},
-    },
+use super::{Tx, unreadable};
+use crate::step::{
+    pack::{Member, Pack, Packed, bucket_end, bucket_start, group_of, moved, tag_of},
+    store::{StoreFault, StoreResult},
+    table::{Key, Table},
 };
 
 /// How many unchanged packs a step keeps open, which is a quarter of a mebibyte.
@@ -39,12 +28,6 @@ pub(super) struct OpenPacks {
     pub(super) written: (usize, usize),
 }
 
-/// A row under its own key.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct Loose<T>(pub(crate) T);
-
-impl<T: Packed> Coded for Loose<T> {}
-
 impl Tx<'_> {
     /// Reads a packed row.
     ///
@@ -54,7 +37,6 @@ impl Tx<'_> {
         let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
         match pack.place(tag_of(key)) {
             Ok(place) => row_of(&pack.members[place]).map(Some),
-            Err(_) if self.had_rows(T::LOOSE)? => Ok(self.get(key)?.map(|Loose(row)| row)),
             Err(_) => Ok(None),
         }
     }
@@ -62,14 +44,13 @@ impl Tx<'_> {
     /// Whether there is such a packed row.
     pub(crate) fn has_packed<T: Packed>(&self, key: &Key) -> StoreResult<bool> {
         let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
-        Ok(pack.place(tag_of(key)).is_ok() || (self.had_rows(T::LOOSE)? && self.has(key)?))
+        Ok(pack.place(tag_of(key)).is_ok())
     }
 
     /// Writes a packed row. It fails as [`Tx::packed`] does, since the pack has to be read.
     pub(crate) fn put_packed<T: Packed>(&mut self, key: &Key, row: &T) -> StoreResult<()> {
         let member = Member::of(tag_of(key), row);
         self.count_packed(member.size_bytes());
-        self.delete_loose::<T>(key)?;
         let (_, pack) = self.pack_to_change(&moved(key, T::PACKS, member.tag))?;
         match pack.place(member.tag) {
             Ok(place) => pack.members[place] = member,
@@ -81,7 +62,6 @@ impl Tx<'_> {
     /// Removes a packed row. A pack that becomes empty leaves its tags to the next one, or goes if it is the only one.
     pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
-        self.delete_loose::<T>(key)?;
         let tag = tag_of(key);
         let (at, pack) = self.pack_to_change(&moved(key, T::PACKS, tag))?;
         pack.members.retain(|member| member.tag != tag);
@@ -112,14 +92,9 @@ impl Tx<'_> {
                 return Err(missing(&at));
             }
             for member in pack.members.iter().filter(|member| Some(member.tag) > passed_tag).take(limit - rows.len()) {
-                rows.push((moved(&at, T::LOOSE, member.tag), row_of(member)?));
+                rows.push((moved(&at, T::TABLE, member.tag), row_of(member)?));
             }
             passed = Some(at);
-        }
-        if self.had_rows(T::LOOSE)? {
-            rows.extend(self.scan(prefix, after, limit)?.into_iter().map(|(key, Loose(row))| (key, row)));
-            rows.sort_by(|(one, _), (other, _)| one.cmp(other));
-            rows.truncate(limit);
         }
         Ok(rows)
     }
@@ -132,22 +107,6 @@ impl Tx<'_> {
         let found = !self.view.scan(&[table.byte()], None, 1)?.is_empty();
         self.packs.had_rows.borrow_mut().insert(table.byte(), found);
         Ok(found)
-    }
-
-    /// Moves as many loose rows into packs as fit a step. Returns the last key, or `None` if there was none.
-    pub(crate) fn pack_loose<T: Packed>(&mut self, after: Option<&Key>) -> StoreResult<Option<Key>> {
-        let mut last = None;
-        for (key, stored) in self.scan_raw(&Key::table(T::LOOSE), after, STEP_WRITES_MAX / 2)? {
-            // A damaged row stays, and is reported to whoever reads it. It must not stop the node at each start.
-            if let Ok(Loose(row)) = unseal::<Loose<T>>(self.vault, key.as_bytes(), &stored) {
-                self.put_packed(&key, &row)?;
-            }
-            last = Some(key);
-            if self.written().1 > STEP_MAX_BYTES / 2 {
-                break;
-            }
-        }
-        Ok(last)
     }
 
     /// Cuts, seals and writes the packs that the step changed.
@@ -165,13 +124,6 @@ impl Tx<'_> {
     fn count_packed(&mut self, size_bytes: usize) {
         self.packs.written.0 += 1;
         self.packs.written.1 += size_bytes;
-    }
-
-    fn delete_loose<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
-        if self.had_rows(T::LOOSE)? && self.has(key)? {
-            self.delete(key);
-        }
-        Ok(())
     }
 
     fn pack_to_change(&mut self, wanted: &Key) -> StoreResult<(Key, &mut Pack)> {

@@ -7,11 +7,7 @@ use allod_protocol::{
     model::{path::Kind, refusal::Refusal},
     operations::{fulfil::Fulfil, view},
     sharing::gift::acceptance::Decide,
-    step::{
-        command::{self, Direction, GrantState, Missing, Mode},
-        store::Batch,
-        table::{Key, Table},
-    },
+    step::command::{self, Direction, GrantState, Missing, Mode},
 };
 use allod_sim::{
     World,
@@ -164,33 +160,6 @@ fn after_a_no_the_gift_stays_apart_and_a_new_one_is_refused() {
         let refusal = world.outcome(alice, decide("shop", kind, true)).unwrap_err();
         assert_eq!(refusal, Refusal::ReservedKind { kind: kind.into() });
     }
-}
-
-#[test]
-fn the_gifts_of_an_older_home_wait_while_its_answers_and_loans_stay_as_they_were() {
-    let (mut world, [alice, shop, bank]) = three(2_705);
-    world.set_about(shop, "order/1/item", "lamp", "alice");
-    answered_access(&mut world, alice, shop);
-    world.set(shop, "invoice/7/total", "13");
-    world.grant_on(shop, alice, [TOTALS], GIFT);
-    accept(&mut world, alice, "shop", "invoice");
-    world.grant(alice, bank, [TOTALS]);
-    world.settle();
-
-    // An older home has none of these rows.
-    world.stop(alice);
-    let (disk, mut batch) = (&mut world.nodes[alice.0].disk, Batch::new());
-    for key in disk.rows().keys() {
-        if Table::of(key) == Some(Table::Acceptance) || key == Key::meta("gifts-era").as_bytes() {
-            batch.delete(key.clone());
-        }
-    }
-    disk.commit(&batch).unwrap();
-    world.start(alice);
-    world.run_for(Duration::from_secs(400));
-    assert_eq!(waiting(&mut world, alice), ["13"]);
-    world.set(shop, "invoice/7/total", "14");
-    assert_eq!(totals_at(&mut world, bank, alice), ["14"]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ impl Scene<'_> {
             self.update_shard(fleet, shard, exe).map_err(|what| format!("updating shard {shard}: {what}"))?;
             println!("update: shard {shard} is done after {:.0?}", began.elapsed());
         }
-        within("a view that the older program lacked", || Ok(self.database.has_view("paused").then_some(())))?;
+        within("the mirror's view of paused customers", || Ok(self.database.has_view("paused").then_some(())))?;
         self.fault(fleet, 0, rng).map(drop).map_err(|what| format!("after the update: {what}"))
     }
 

@@ -2,6 +2,7 @@
 
 use allod_crypto::Vault;
 use proptest::prelude::*;
+use serde::Serialize;
 
 use super::*;
 use crate::{
@@ -10,14 +11,14 @@ use crate::{
     step::store::{Batch, StoreResult},
 };
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Note {
     shape: Vec<u8>,
     rest: Vec<u8>,
 }
 
 impl Packed for Note {
-    const LOOSE: Table = Table::Records;
+    const TABLE: Table = Table::Records;
     const PACKS: Table = Table::RecordPacks;
 
     fn write_shape(&self, to: &mut Vec<u8>) {
@@ -89,16 +90,14 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
-    fn loose_and_packed_rows_read_as_one_map_whatever_is_written(
-        loose in prop::collection::vec((0..4_u8, 0..=40_u8), 0..20),
+    fn packed_rows_read_as_one_map_whatever_is_written(
         steps in prop::collection::vec(
             prop::collection::vec((0..4_u8, 0..=40_u8, 0..5_u8, 0..5_000_usize), 0..30),
             1..6,
         ),
     ) {
-        let (mut home, mut model) = (Home::new(), BTreeMap::new());
-        model.extend(loose.into_iter().map(|(group, number)| (key(group, number), note(9, 9))));
-        home.step(|tx| model.iter().for_each(|(key, row)| tx.put(key, &Loose(row.clone()))));
+        let mut home = Home::new();
+        let mut model: BTreeMap<Key, Note> = BTreeMap::new();
         for writes in steps {
             home.step(|tx| {
                 for (group, number, shape, size_bytes) in writes {
