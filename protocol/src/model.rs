@@ -15,4 +15,3 @@ pub mod schema;
 pub(crate) mod suggest;
 pub mod time;
 pub mod value;
-pub mod words;

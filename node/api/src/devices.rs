@@ -20,8 +20,6 @@ operations! {
     POST "/v1/device-loans/{grant}/revoke" RevokeOnDevice[grant] -> DeviceRequestJson;
 }
 
-states!(LinkState);
-
 json_structs! {
     /// Another device of the same person.
     pub struct DeviceJson from device: DeviceView {

@@ -59,7 +59,7 @@ macro_rules! json_enums {
 }
 
 /// Implements `From` for an enum that has each case of another under the same name. Where both would have the same
-/// cases, the engine's enum serves for both: see `states!`.
+/// cases, the engine's enum serves for both: see [`Word`](crate::Word).
 macro_rules! same_cases {
     ($from:ident => $to:ident: $($case:ident),+) => {
         impl From<$from> for $to {

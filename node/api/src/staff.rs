@@ -13,8 +13,6 @@ use crate::{Items, Secret, Time, Word};
 /// The header of a request that the page makes for an employee. It holds the id of the login.
 pub const LOGIN_HEADER: &str = "allod-login";
 
-states!(ActorKind, Deed, Role);
-
 operations! {
     /// The logins of the company's employees.
     GET "/v1/staff" ListStaff -> Items<LoginJson>;

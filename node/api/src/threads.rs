@@ -29,8 +29,6 @@ operations! {
     POST "/v1/peers/{name}/unmute" UnmutePeer[name] -> DoneJson;
 }
 
-states!(MessageState);
-
 json_structs! {
     /// One message.
     pub struct MessageJson from message: Message {

@@ -1,18 +1,10 @@
 //! A state in an answer.
 
-use std::fmt;
+use std::{fmt, str::FromStr};
 
-use allod_protocol::{
-    exchanges::{rights::Transfer, wishes::WishState},
-    model::{market::Category, refusal::Code, value::Type},
-    sharing::terms::clauses::KeptBy,
-    step::command::{
-        AskDirection, AskState, Delivery, Direction, DomainState, GrantState, Hindrance, Mode, PairingStage, PeerState,
-        Purge, Unconfirmed, Via,
-    },
-    wire::body::NodeKind,
-};
+use allod_protocol::step::command::{AskDirection, Direction, PairingStage};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use strum::IntoEnumIterator;
 use utoipa::{
     PartialSchema, ToSchema,
     openapi::{Object, RefOr, Schema, schema},
@@ -34,31 +26,38 @@ pub trait Words: Copy + PartialEq {
     fn of_word(word: &str) -> Option<Self>;
 }
 
-/// Declares enums for [`Word`], or names some that the engine has declared.
-macro_rules! states {
-    ($($name:ident),+) => {$(
-        impl $crate::word::Words for $name {
-            fn word(self) -> &'static str {
-                self.as_str()
-            }
+impl<T: Copy + PartialEq + Into<&'static str> + FromStr> Words for T {
+    fn word(self) -> &'static str {
+        self.into()
+    }
 
-            fn of_word(word: &str) -> Option<Self> {
-                Self::parse(word)
-            }
-        }
-    )+};
-    ($($(#[$about:meta])* pub enum $name:ident { $($(#[$doc:meta])* $case:ident = $word:literal),+ $(,)? })+) => {$(
-        allod_protocol::words! {
-            $(#[$about])*
-            #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-            pub enum $name { $($(#[$doc])* $case = $word,)+ }
-        }
-        states!($name);
-    )+};
+    fn of_word(word: &str) -> Option<Self> {
+        word.parse().ok()
+    }
 }
 
-states!(AskState, Category, Code, Delivery, GrantState, Hindrance, Mode, NodeKind, PeerState, Purge, Type);
-states!(AskDirection, Direction, DomainState, KeptBy, PairingStage, Transfer, Unconfirmed, Via, WishState);
+/// Declares enums with the derives that [`Word`] needs.
+macro_rules! states {
+    ($($(#[$about:meta])* pub enum $name:ident { $($(#[$doc:meta])* $case:ident = $word:literal),+ $(,)? })+) => {$(
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::EnumIter, strum::EnumString, strum::IntoStaticStr)]
+        $(#[$about])*
+        pub enum $name { $($(#[$doc])* #[strum(serialize = $word)] $case,)+ }
+
+        impl $name {
+            /// The word on the command line and in JSON.
+            #[must_use]
+            pub fn as_str(self) -> &'static str {
+                self.into()
+            }
+
+            /// The case that a word names.
+            #[must_use]
+            pub fn parse(word: &str) -> Option<Self> {
+                word.parse().ok()
+            }
+        }
+    )+};
+}
 
 /// Declares the schemas of the engine's enums that requests name, since the engine itself knows no OpenAPI.
 macro_rules! word_schemas {
@@ -69,7 +68,7 @@ macro_rules! word_schemas {
 
         impl PartialSchema for $name {
             fn schema() -> RefOr<Schema> {
-                let words = <$words>::ALL.map(Words::word);
+                let words = <$words>::iter().map(Words::word);
                 Object::builder().schema_type(schema::Type::String).enum_values(Some(words)).into()
             }
         }
@@ -147,6 +146,8 @@ impl<'de, T: Words> Deserialize<'de> for Word<T> {
 
 #[cfg(test)]
 mod tests {
+    use allod_protocol::step::command::GrantState;
+
     use super::*;
 
     #[test]

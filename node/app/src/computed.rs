@@ -22,6 +22,7 @@ use allod_protocol::{
     step::command::{self, Direction, FieldView, GrantState, Missing, Page},
 };
 use jiff::civil::Date;
+use strum::IntoEnumIterator;
 
 use crate::{
     index::with_index,
@@ -135,7 +136,7 @@ pub async fn preview(api: &Api, selectors: &[Selector], missing: Missing, views:
 
 /// Replaces each answer of a preview by the value that this peer holds, which may be that of an earlier month.
 pub async fn as_lent(api: &Api, peer: String, selectors: &[Selector], views: &mut Vec<FieldView>) -> Reply<()> {
-    let answers = Vec::from_iter(ComputedAnswer::ALL.into_iter().filter(|one| selectors.contains(&one.selector())));
+    let answers = Vec::from_iter(ComputedAnswer::iter().filter(|one| selectors.contains(&one.selector())));
     if answers.is_empty() {
         return Ok(());
     }
@@ -163,7 +164,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
         let is_below = |answer: &ComputedAnswer| *path == Path::Record(answer.path().record);
         let selectors = match path {
             Path::Field(field) if field.record.kind.is_computed() => vec![Selector::Field(field.clone())],
-            _ => ComputedAnswer::ALL.into_iter().filter(is_below).map(ComputedAnswer::selector).collect(),
+            _ => ComputedAnswer::iter().filter(is_below).map(ComputedAnswer::selector).collect(),
         };
         if selectors.is_empty() {
             if let Path::Record(record) = path
@@ -205,8 +206,8 @@ fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
 /// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is fixed.
 pub async fn current(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
     if api.is_company() {
-        return Ok(ComputedAnswer::ALL.map(|answer| (answer, None)).into());
+        return Ok(ComputedAnswer::iter().map(|answer| (answer, None)).collect());
     }
-    let all = all(api, &as_of(api), &ComputedAnswer::ALL).await?;
+    let all = all(api, &as_of(api), &Vec::from_iter(ComputedAnswer::iter())).await?;
     Ok(all.into_iter().map(|one| (one.answer, one.value.ok())).collect())
 }

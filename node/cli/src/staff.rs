@@ -7,6 +7,7 @@ use allod_api::{
 use allod_messages::Message;
 use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
 use clap::{Args, Subcommand};
+use strum::IntoEnumIterator;
 
 use crate::terminal::{
     Done, Row, Session,
@@ -29,7 +30,7 @@ commands! {
 pub enum Action {
     Add {
         name: String,
-        #[arg(long, value_parser = Role::ALL.map(Role::as_str))]
+        #[arg(long, value_parser = clap::builder::PossibleValuesParser::new(Role::iter().map(Role::as_str)))]
         role: String,
     },
     Remove {

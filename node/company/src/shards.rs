@@ -40,6 +40,7 @@ use axum::{
 };
 use data_encoding::HEXLOWER;
 use rand_core::Rng;
+use strum::IntoStaticStr;
 
 use self::connection::{Endpoint, Sender};
 
@@ -59,26 +60,31 @@ const IDLE_MAX: usize = 32;
 /// How often an open connection checks whether its shard is still up.
 const WATCH_PAUSE: Duration = Duration::from_millis(500);
 
-allod_protocol::words! {
-    /// Why a shard gave no answer.
-    #[derive(Clone, Copy)]
-    pub enum Away {
-        /// It has no writer.
-        Down = "down",
-        /// Its writer runs without a gateway.
-        NoGateway = "no-gateway",
-        /// The call did not arrive.
-        NoAnswer = "no-answer",
-        /// The server at its address has another certificate, or would be called without TLS.
-        Certificate = "certificate",
-        /// The call was sent, and may have been carried out.
-        InDoubt = "in-doubt",
-        /// The list of shards can't be read.
-        Unknown = "unknown",
-    }
+/// Why a shard gave no answer.
+#[derive(Clone, Copy, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Away {
+    /// It has no writer.
+    Down,
+    /// Its writer runs without a gateway.
+    NoGateway,
+    /// The call did not arrive.
+    NoAnswer,
+    /// The server at its address has another certificate, or would be called without TLS.
+    Certificate,
+    /// The call was sent, and may have been carried out.
+    InDoubt,
+    /// The list of shards can't be read.
+    Unknown,
 }
 
 impl Away {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
     /// The refusal for a call that needed this shard.
     #[must_use]
     pub fn at(self, shard: u8) -> Failure {

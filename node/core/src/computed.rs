@@ -20,6 +20,7 @@ use allod_protocol::model::{
 };
 use jiff::{Span, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, RoundingStrategy, prelude::ToPrimitive};
+use strum::IntoStaticStr;
 
 use crate::{
     country,
@@ -42,16 +43,23 @@ const HOUR_S: i64 = 3_600;
 /// which the clocks go forward. A day with a gap would tilt the share.
 const WHOLE_DAY_S: i64 = 23 * HOUR_S;
 
-allod_protocol::words! {
-    /// What an answer lacks.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Lack {
-        Birthday = "birthday",
-        /// A postcode, or a country that Allod knows.
-        Address = "address",
-        Readings = "readings",
-        HourlyReadings = "hourly_readings",
-        Statements = "statements",
+/// What an answer lacks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Lack {
+    Birthday,
+    /// A postcode, or a country that Allod knows.
+    Address,
+    Readings,
+    HourlyReadings,
+    Statements,
+}
+
+impl Lack {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -173,6 +173,7 @@ mod tests {
         path::{FieldName, RecordPath},
         value::{Date, Decimal, Moment, Scalar, Type},
     };
+    use strum::IntoEnumIterator;
 
     use super::*;
     use crate::import::{self, Format};
@@ -225,7 +226,7 @@ mod tests {
     #[test]
     fn every_type_comes_back_as_it_went() {
         let types: Vec<_> = values().iter().map(Value::kind_of).collect();
-        assert!(Type::ALL.iter().all(|value_type| types.contains(value_type)), "a type is missing from this test");
+        assert!(Type::iter().all(|value_type| types.contains(&value_type)), "a type is missing from this test");
         let imported = import::read(&written(&records()), import::Hints::of("export.json", None, None)).unwrap();
         assert_eq!((imported.format, imported.skipped.len()), (Format::Allod, 0));
         for ((record, fields), back) in records().iter().zip(&imported.records) {

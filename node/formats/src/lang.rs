@@ -1,15 +1,23 @@
 //! The languages that the program supports.
 
-allod_protocol::words! {
-    /// A language of the user interface. Its word is the code that `--lang` takes.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Lang {
-        English = "en",
-        French = "fr",
-    }
+use strum::{EnumIter, IntoStaticStr};
+
+/// A language of the user interface. Its word is the code that `--lang` takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, IntoStaticStr)]
+pub enum Lang {
+    #[strum(serialize = "en")]
+    English,
+    #[strum(serialize = "fr")]
+    French,
 }
 
 impl Lang {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
     /// The language of a locale such as `fr_FR.UTF-8`. Anything but French gives English.
     #[must_use]
     pub fn of_locale(locale: &str) -> Self {

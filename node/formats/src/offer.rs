@@ -31,6 +31,7 @@ use allod_protocol::{
 };
 use jiff::tz::TimeZone;
 use serde_json::{Value as Json, json};
+use strum::IntoEnumIterator;
 
 use self::member::Member;
 pub use self::{
@@ -81,7 +82,7 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
     let (name, price) = (file.required("name")?.name()?, price::read(file.required("price")?)?);
     let category = match (file.get("category"), defaults.category) {
         (None, Some(category)) => category,
-        _ => file.required("category")?.word(Category::ALL.map(Category::as_str), Category::parse)?,
+        _ => file.required("category")?.word(Category::iter().map(Category::as_str), Category::parse)?,
     };
     let purpose = file.get("purpose").map(|purpose| purpose.word(Purpose::all(), |word| Purpose::parse(word).ok()));
     let offer = Offer {
@@ -169,7 +170,7 @@ fn terms_code(code: Member<'_>) -> Result<String, OfferError> {
 /// Reads a criterion, and refuses one that nobody could meet.
 fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError> {
     let member = member.object(&["answer", "min", "max", "is"])?;
-    let names = ComputedAnswer::ALL.map(ComputedAnswer::as_str);
+    let names = ComputedAnswer::iter().map(ComputedAnswer::as_str);
     let answer = member.required("answer")?.word(names, ComputedAnswer::parse)?;
     // An amount is always in the currency of the price.
     let number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {

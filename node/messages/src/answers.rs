@@ -93,6 +93,7 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
 #[cfg(test)]
 mod tests {
     use serde_json::json;
+    use strum::IntoEnumIterator;
 
     use super::*;
 
@@ -114,7 +115,7 @@ mod tests {
         ] {
             assert_eq!(json_value(Lang::English, answer, &value), expected);
         }
-        for answer in ComputedAnswer::ALL {
+        for answer in ComputedAnswer::iter() {
             for family in ["label", "from"] {
                 assert!(Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer))));
             }

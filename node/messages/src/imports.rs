@@ -6,6 +6,7 @@ use allod_api::MailingListJson;
 use allod_core::http_client::host_of;
 use allod_formats::import::{Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood, mail::Sender};
 use allod_protocol::model::value::Decimal;
+use strum::{EnumString, IntoEnumIterator, IntoStaticStr};
 
 use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
 
@@ -16,15 +17,28 @@ const NONE: &str = "0";
 /// The length of a column's example cell, in characters.
 const EXAMPLE_MAX: usize = 24;
 
-allod_protocol::words! {
-    /// What the cells of a column hold.
-    #[derive(Clone, Copy, PartialEq)]
-    pub enum Holds {
-        Days = "days",
-        Numbers = "numbers",
-        Currencies = "currencies",
-        Text = "text",
-        Nothing = "nothing",
+/// What the cells of a column hold.
+#[derive(Clone, Copy, PartialEq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Holds {
+    Days,
+    Numbers,
+    Currencies,
+    Text,
+    Nothing,
+}
+
+impl Holds {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 
@@ -98,7 +112,7 @@ pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
         let about = if is_readings(&map) && topic.words().is_empty() { "table-ask-reading" } else { "table-ask" };
         Some(Question { topic, text: messages.text(format!("{about}-{}", topic.key())), options, chosen })
     };
-    Topic::ALL.into_iter().filter_map(question).filter(|question| !question.options.is_empty()).collect()
+    Topic::iter().filter_map(question).filter(|question| !question.options.is_empty()).collect()
 }
 
 type Answers = (Vec<(String, String)>, Vec<String>);

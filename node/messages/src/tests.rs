@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use allod_core::failure::NodeRefusal;
 use allod_formats::import::{JsonFault, LooksLike, Reason};
 use allod_protocol::model::{purpose::Purpose, refusal::Refusal, time::Timestamp, value::Type};
+use strum::IntoEnumIterator;
 
 use super::*;
 
@@ -36,7 +37,7 @@ fn all_cases() -> impl Iterator<Item = (&'static str, &'static [&'static str])> 
 
 #[test]
 fn each_refusal_has_two_lines_in_both_languages_made_of_facts_that_it_has() {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let used = facts_used(lang);
         for (id, facts) in all_cases() {
             for key in [id.to_owned(), format!("{id}.try")] {
@@ -50,7 +51,7 @@ fn each_refusal_has_two_lines_in_both_languages_made_of_facts_that_it_has() {
 
 #[test]
 fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let used = facts_used(lang);
         for (id, facts) in allod_protocol::operations::view::lines() {
             let wanted = used.get(*id).cloned().unwrap_or_default();
@@ -63,7 +64,7 @@ fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
 
 #[test]
 fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has() {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let (messages, used) = (Messages::of(lang), facts_used(lang));
         for (id, facts) in Reason::CASES {
             assert!(messages.has(id), "{lang:?} lacks {id}");
@@ -77,8 +78,8 @@ fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has()
             let all = said.iter().cloned().collect::<BTreeSet<_>>();
             assert_eq!(all.len(), said.len(), "{lang:?} {id}: {said:#?}");
         };
-        each_says_its_own("import-looks-like", "looks_like", &mut LooksLike::ALL.iter().map(|word| word.as_str()));
-        let faults = JsonFault::ALL.iter().filter(|fault| **fault != JsonFault::Other);
+        each_says_its_own("import-looks-like", "looks_like", &mut LooksLike::iter().map(|word| word.as_str()));
+        let faults = JsonFault::iter().filter(|fault| *fault != JsonFault::Other);
         each_says_its_own("node-import-broken", "fault", &mut faults.map(|word| word.as_str()));
     }
 }
@@ -124,7 +125,7 @@ fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
 #[test]
 fn each_group_of_payments_has_a_name_in_both_languages() {
     for group in allod_core::finance::groups() {
-        assert!(Lang::ALL.iter().all(|lang| Messages::of(*lang).has(&format!("insights-group-{group}"))), "{group}");
+        assert!(Lang::iter().all(|lang| Messages::of(lang).has(&format!("insights-group-{group}"))), "{group}");
     }
 }
 
@@ -156,7 +157,7 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
         "network", "page", "person", "phone", "platform", "store",
     ];
     let named = ids_named(&crates, |path| path.ends_with("messages/src/tests.rs"));
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let lacking: Vec<_> = named.iter().filter(|id| !Messages::of(lang).has(id)).collect();
         assert!(lacking.is_empty(), "{lang:?} lacks {lacking:#?}");
     }
@@ -169,7 +170,7 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
     let mut named = ids_named(&["page", "phone"], is_of_computers);
     // The shared frame recognises this refusal, which only a company's shards give.
     named.remove("node-gateway-shard-away");
-    for source in Lang::ALL.map(phones_source) {
+    for source in Lang::iter().map(phones_source) {
         assert!(fluent::FluentResource::try_new(source.to_owned()).is_ok());
         let has = BTreeSet::from_iter(source.lines().filter_map(|line| Some(line.split_once(" =")?.0)));
         let quoted = source.split("{ ").filter_map(|rest| Some(rest.split_once(" }")?.0));
@@ -202,7 +203,7 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
 
 #[test]
 fn no_message_shows_an_id_or_a_hole_when_its_facts_are_there() {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let messages = Messages::of(lang);
         for (id, facts) in all_cases() {
             let facts = facts.iter().fold(Facts::none(), |facts, name| facts.with(*name, "x"));
@@ -218,11 +219,11 @@ fn no_message_shows_an_id_or_a_hole_when_its_facts_are_there() {
 
 #[test]
 fn purposes_and_types_have_names_in_both_languages() {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         for purpose in Purpose::all() {
             assert!(Messages::of(lang).has(&format!("purpose-{purpose}")), "{lang:?} {purpose}");
         }
-        for value_type in Type::ALL {
+        for value_type in Type::iter() {
             assert!(Messages::of(lang).has(&format!("type-{value_type}")), "{lang:?} {value_type}");
         }
     }

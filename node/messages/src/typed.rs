@@ -5,6 +5,7 @@
 use allod_protocol::model::value::{Type, Value};
 use itertools::Itertools;
 use jiff::{civil::DateTime, tz::TimeZone};
+use strum::IntoEnumIterator;
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use crate::{Lang, Messages};
@@ -74,7 +75,7 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
 
 /// The only month whose English or French name begins with these letters, which are at least three.
 fn month_named(word: &str) -> Option<u8> {
-    let lists = Lang::ALL.map(|lang| folded(&Messages::of(lang).text("page-months")));
+    let lists: Vec<_> = Lang::iter().map(|lang| folded(&Messages::of(lang).text("page-months"))).collect();
     let months = lists.iter().flat_map(|list| list.split('|').zip(1..));
     let fitting = months.filter(|(name, _)| word.len() >= 3 && name.starts_with(word));
     fitting.map(|(_, number)| number).all_equal_value().ok()

@@ -2,6 +2,8 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
+use strum::IntoEnumIterator;
+
 use crate::{Lang, tests::facts_used};
 
 /// What stands before a message's id, without white space. Other types have methods of these names too.
@@ -25,7 +27,7 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
     assert!(in_parts.len() > 1_000, "only {} messages were found in the page's parts", in_parts.len());
     let uses = [uses(&code), in_parts].concat();
     assert!(uses.len() > 2_000, "only {} messages were found", uses.len());
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let needed = facts_used(lang);
         for (id, given) in &uses {
             if !needed.contains_key(*id) {
@@ -50,7 +52,7 @@ fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
     let literals = code.match_indices("\"page-").filter_map(|(at, _)| code[at + 1..].split('"').next());
     let ids = Vec::from_iter(literals.filter(|id| !id.contains('{')));
     assert!(ids.len() > 500, "only {} ids were found", ids.len());
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let known = facts_used(lang);
         let missing = Vec::from_iter(ids.iter().filter(|id| !known.contains_key(**id)));
         assert!(missing.is_empty(), "{lang:?} lacks {missing:?}");

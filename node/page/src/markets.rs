@@ -4,6 +4,7 @@ use allod_api::{AddMarket, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveM
 use allod_messages::markets;
 use allod_protocol::model::market::{Category, MarketUrl};
 use maud::{Markup, Render, html};
+use strum::IntoEnumIterator;
 
 use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes, Tab, late, parts::*};
 
@@ -100,7 +101,7 @@ fn form(context: &PageContext, given: &FormData) -> Markup {
                 fieldset {
                     (legend("page-markets-what"))
                     div.choices {
-                        @for word in Category::ALL.map(Category::as_str) {
+                        @for word in Category::iter().map(Category::as_str) {
                             (Choice::checkbox("sells", &format!("sells-{word}"), word)
                                 .checked(sells.contains(&word))
                                 .label(say(format!("wishes-category-{word}"))))

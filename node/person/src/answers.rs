@@ -8,6 +8,7 @@ use allod_app::{
 };
 use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
+use strum::IntoEnumIterator;
 
 pub fn routes() -> Routes {
     routes!("answers", [computed_answers])
@@ -26,9 +27,9 @@ async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<Compu
     let listed = |one: Computed| described(one.answer, one.value.map_err(|lack| lack.as_str()), one.is_fixed);
     // A company sees the names that it can ask for.
     let items = if api.is_company() {
-        ComputedAnswer::ALL.map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false)).into()
+        ComputedAnswer::iter().map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false)).collect()
     } else {
-        computed::all(&api, &as_of, &ComputedAnswer::ALL).await?.into_iter().map(listed).collect()
+        computed::all(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter())).await?.into_iter().map(listed).collect()
     };
     Ok(Items { items, next: None })
 }

@@ -233,6 +233,8 @@ pub struct Man {
 
 #[cfg(test)]
 mod tests {
+    use strum::IntoEnumIterator;
+
     use super::*;
 
     fn each(command: &Command, id: &str, seen: &mut impl FnMut(&str, &Command)) {
@@ -245,7 +247,7 @@ mod tests {
 
     #[test]
     fn each_verb_and_each_option_has_a_text_in_both_languages() {
-        for lang in Lang::ALL {
+        for lang in Lang::iter() {
             let messages = Messages::of(lang);
             let mut lacking = Vec::new();
             each(&Arguments::command(), "allod", &mut |id, command| {
@@ -273,7 +275,7 @@ mod tests {
         listed.sort_unstable();
         all.sort_unstable();
         assert_eq!(listed, all, "HEADINGS must name each command once");
-        for lang in Lang::ALL {
+        for lang in Lang::iter() {
             let messages = Messages::of(lang);
             let help = command(lang).help_template(overview(&HEADINGS, messages)).render_help().to_string();
             for (id, verbs) in HEADINGS {
@@ -291,7 +293,7 @@ mod tests {
     fn the_short_list_has_only_commands_that_exist_and_says_where_the_others_are() {
         let all = grammar();
         assert!(COMMON.1.split(' ').all(|verb| all.find_subcommand(verb).is_some()));
-        for lang in Lang::ALL {
+        for lang in Lang::iter() {
             let help = command(lang).render_help().to_string();
             assert!(help.contains("allod help all") && !help.contains("mirror"), "{help}");
         }
@@ -299,7 +301,7 @@ mod tests {
 
     #[test]
     fn the_description_holds_together() {
-        for lang in Lang::ALL {
+        for lang in Lang::iter() {
             command(lang).debug_assert();
         }
     }

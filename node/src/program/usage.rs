@@ -11,6 +11,7 @@ use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
 };
+use strum::IntoEnumIterator;
 
 use super::help::print_help;
 
@@ -59,7 +60,7 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
     let joined = words.iter().find_map(|word| word.strip_prefix("--lang="));
     let apart = words.windows(2).find(|pair| pair[0] == "--lang").map(|pair| pair[1]);
     let asked = joined.or(apart)?;
-    Lang::ALL.into_iter().find(|lang| asked.eq_ignore_ascii_case(lang.as_str()))
+    Lang::iter().find(|lang| asked.eq_ignore_ascii_case(lang.as_str()))
 }
 
 /// Prints help, or converts clap's error into a [`CliError`].

@@ -13,6 +13,7 @@ use allod_protocol::{
     step::{command, store::StoreFault},
 };
 use serde_json::Value;
+use strum::IntoEnumIterator;
 use tokio::time::timeout;
 
 use super::*;
@@ -268,7 +269,7 @@ async fn the_first_line_says_where_the_node_is() {
 #[test]
 fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     use allod_messages::{Lang, Messages};
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let messages = Messages::of(lang);
         let sources = concat!(include_str!("../../daemon/src/doctor.rs"), include_str!("../../home/src/doctor.rs"));
         let checks = sources.split('"').filter(|text| text.starts_with("doctor-"));

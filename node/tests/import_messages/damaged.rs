@@ -272,7 +272,8 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
         let failure =
             Failure::from(import::read(bytes, Hints::of(name, None, Some(&kind("transaction")))).unwrap_err());
         assert!(failure.id.starts_with("node-import-"));
-        Lang::ALL.map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
+        [Lang::English, Lang::French]
+            .map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
     assert_eq!(english.0, "This is plain text, which Allod can’t read.");

@@ -11,6 +11,7 @@ mod state;
 mod tasks;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
     state::{DETAILS, Detail, DeviceState, Loan},
@@ -21,7 +22,6 @@ use crate::{
         codec::Coded,
         id::{GrantId, LogId, RelationshipId},
         time::Timestamp,
-        words::words,
     },
     peer::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
@@ -40,14 +40,21 @@ use crate::{
     wire::{extras::WithinLimits, header::Hash},
 };
 
-words! {
-    /// How far a link has come.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum LinkState {
-        /// The other side has not said that it is a device of the same person.
-        Waiting = "waiting",
-        Linked = "linked",
-        Blocked = "blocked",
+/// How far a link has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum LinkState {
+    /// The other side has not said that it is a device of the same person.
+    Waiting,
+    Linked,
+    Blocked,
+}
+
+impl LinkState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

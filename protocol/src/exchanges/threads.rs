@@ -9,6 +9,7 @@ mod records;
 mod tasks;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 pub(crate) use self::records::{Stored, export};
 pub use self::{
@@ -21,7 +22,6 @@ use crate::{
         id::RelationshipId,
         limits::{MESSAGES_HEARD_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
         time::Timestamp,
-        words::words,
     },
     peer::{
         budget::{self, Budget},
@@ -42,17 +42,24 @@ use crate::{
 /// How many of our entries are remembered. A notice about one may come a little after its acknowledgement.
 const RECENT_MAX: usize = 2 * MESSAGES_WAITING_MAX;
 
-words! {
-    /// What became of a message.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-    pub enum MessageState {
-        /// The other side wrote it. All other states are of our own messages.
-        Received = "received",
-        Waiting = "waiting",
-        Delivered = "delivered",
-        NotDelivered = "not_delivered",
-        /// A restore or the end of the relationship came before its acknowledgement, and it is not resent.
-        Unconfirmed = "unconfirmed",
+/// What became of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum MessageState {
+    /// The other side wrote it. All other states are of our own messages.
+    Received,
+    Waiting,
+    Delivered,
+    NotDelivered,
+    /// A restore or the end of the relationship came before its acknowledgement, and it is not resent.
+    Unconfirmed,
+}
+
+impl MessageState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

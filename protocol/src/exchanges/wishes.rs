@@ -22,6 +22,7 @@ pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes
 use row::WishRow;
 pub use row::{Amount, DealState, Failure, Route};
 pub use sending::{Draft, Follow, FollowView, Follows, SendTo};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::{
     exchanges::offers::PeerWish,
@@ -31,7 +32,6 @@ use crate::{
         path::FieldPath,
         refusal::Refusal,
         time::Timestamp,
-        words::words,
     },
     peer::{about, log, relationship::Relationship},
     sharing::clauses::sets,
@@ -47,19 +47,26 @@ pub const OPEN_MAX: usize = 64;
 /// The most wishes that are kept. The one that ended first makes room.
 const KEPT_MAX: usize = 256;
 
-words! {
-    /// How far a wish has come.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum WishState {
-        Private = "private",
-        /// It is to leave, and no market or company has it yet.
-        Queued = "queued",
-        /// A market or a company has it.
-        Published = "published",
-        /// An offer is chosen. [`DealView::state`] says whether anything is lent yet.
-        Chosen = "chosen",
-        /// It was closed, or its time is over.
-        Closed = "closed",
+/// How far a wish has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum WishState {
+    Private,
+    /// It is to leave, and no market or company has it yet.
+    Queued,
+    /// A market or a company has it.
+    Published,
+    /// An offer is chosen. [`DealView::state`] says whether anything is lent yet.
+    Chosen,
+    /// It was closed, or its time is over.
+    Closed,
+}
+
+impl WishState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

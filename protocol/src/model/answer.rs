@@ -85,11 +85,13 @@ pub fn names_an_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) ->
 
 #[cfg(test)]
 mod tests {
+    use strum::IntoEnumIterator;
+
     use super::*;
 
     #[test]
     fn each_answer_is_named_by_its_path_and_only_income_is_delicate() {
-        for answer in ComputedAnswer::ALL {
+        for answer in ComputedAnswer::iter() {
             assert_eq!(ComputedAnswer::named_by(&answer.selector()), Ok(Some(answer)));
             assert_eq!(answer.selector().is_delicate(), answer == ComputedAnswer::IncomeMonthly);
         }

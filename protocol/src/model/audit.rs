@@ -1,53 +1,67 @@
 //! Who acts for a company, and the lines that say what they did with a customer's data.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use crate::model::{
     id::{RelationshipId, id},
     purpose::Purpose,
     time::Timestamp,
-    words::words,
 };
 
 id!(
     /// One login of an employee. A name that is added again gets another.
     LoginId, "e-");
 
-words! {
-    /// How somebody reached the node.
-    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-    pub enum ActorKind {
-        /// By the control socket or the page on the node's own computer, which have no logins.
-        #[default]
-        Computer = "computer",
-        Login = "login",
-        Key = "key",
+/// How somebody reached the node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum ActorKind {
+    /// By the control socket or the page on the node's own computer, which have no logins.
+    #[default]
+    Computer,
+    Login,
+    Key,
+}
+
+impl ActorKind {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// What was done.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-    pub enum Deed {
-        /// An employee opened the customer's screen, which shows the company's own records.
-        Opened = "opened",
-        /// Lent values or the customer's messages were read, or a use of values was reported.
-        Read = "read",
-        Downloaded = "downloaded",
-        /// A rights request was answered, or a system gave its part of the answer.
-        Answered = "answered",
-        /// An export or a backup was made. It concerns no single customer.
-        Exported = "exported",
-        /// Lent values were handed to a recipient that their loan names.
-        Passed = "passed",
-        /// A message was sent to the customer.
-        Wrote = "wrote",
-        /// The customer's number was set or removed, which decides whose the company's records are.
-        Numbered = "numbered",
-        /// Lent values were searched. It concerns no single customer.
-        Searched = "searched",
-        /// The result of a check of the customer's age was recorded.
-        Checked = "checked",
+/// What was done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Deed {
+    /// An employee opened the customer's screen, which shows the company's own records.
+    Opened,
+    /// Lent values or the customer's messages were read, or a use of values was reported.
+    Read,
+    Downloaded,
+    /// A rights request was answered, or a system gave its part of the answer.
+    Answered,
+    /// An export or a backup was made. It concerns no single customer.
+    Exported,
+    /// Lent values were handed to a recipient that their loan names.
+    Passed,
+    /// A message was sent to the customer.
+    Wrote,
+    /// The customer's number was set or removed, which decides whose the company's records are.
+    Numbered,
+    /// Lent values were searched. It concerns no single customer.
+    Searched,
+    /// The result of a check of the customer's age was recorded.
+    Checked,
+}
+
+impl Deed {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -4,8 +4,9 @@ use std::fmt;
 
 use allod_crypto::{CryptoRng, SecretKey, hmac32, sha256};
 use serde::{Deserialize, Serialize};
+use strum::{EnumCount, EnumIter, EnumString, IntoStaticStr};
 
-use crate::model::{id::id, limits::MARKET_URL_MAX_BYTES, words::words};
+use crate::model::{id::id, limits::MARKET_URL_MAX_BYTES};
 
 id!(
     /// A wish. Its owner and each company that hears of it know it under different ids.
@@ -14,34 +15,95 @@ id!(
     /// An offer or a quote.
     OfferId, "o-");
 
-words! {
-    /// What a wish or an offer is about.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-    pub enum Category {
-        Energy = "energy",
-        Phone = "phone",
-        Insurance = "insurance",
-        Bank = "bank",
-        Home = "home",
-        Moving = "moving",
-        Vehicles = "vehicles",
-        Travel = "travel",
-        Shopping = "shopping",
-        Other = "other",
+/// What a wish or an offer is about.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumCount,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case")]
+pub enum Category {
+    Energy,
+    Phone,
+    Insurance,
+    Bank,
+    Home,
+    Moving,
+    Vehicles,
+    Travel,
+    Shopping,
+    Other,
+}
+
+impl Category {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 
-words! {
-    /// A rounded value that is computed at home, and can leave in place of the data behind it. Its word is its path.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-    pub enum ComputedAnswer {
-        Over18 = "answer/age/over-18",
-        AgeBand = "answer/age/band",
-        HomeArea = "answer/home/area",
-        EnergyYearly = "answer/energy/yearly",
-        NightShare = "answer/energy/night-share",
-        SpendMonthly = "answer/spend/monthly",
-        IncomeMonthly = "answer/income/monthly",
+/// A rounded value that is computed at home, and can leave in place of the data behind it. Its word is its path.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
+)]
+pub enum ComputedAnswer {
+    #[strum(serialize = "answer/age/over-18")]
+    Over18,
+    #[strum(serialize = "answer/age/band")]
+    AgeBand,
+    #[strum(serialize = "answer/home/area")]
+    HomeArea,
+    #[strum(serialize = "answer/energy/yearly")]
+    EnergyYearly,
+    #[strum(serialize = "answer/energy/night-share")]
+    NightShare,
+    #[strum(serialize = "answer/spend/monthly")]
+    SpendMonthly,
+    #[strum(serialize = "answer/income/monthly")]
+    IncomeMonthly,
+}
+
+impl ComputedAnswer {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 
@@ -94,12 +156,27 @@ impl fmt::Display for Area {
     }
 }
 
-words! {
-    /// What a board holds.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-    pub enum BoardKind {
-        Offers = "offers",
-        Wishes = "wishes",
+/// What a board holds.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case")]
+pub enum BoardKind {
+    Offers,
+    Wishes,
+}
+
+impl BoardKind {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 

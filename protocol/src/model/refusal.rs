@@ -3,39 +3,52 @@
 //! Each case has a stable code for programs, named facts, and the id of its two lines in the node's message catalogues.
 //! No case holds a field's value.
 
-use crate::model::{id::some_of, path::PathError, time::Timestamp, value::ValueError, words::words};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
-words! {
-    /// The stable error code that programs match on.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-    pub enum Code {
-        Usage = "usage",
-        NotRunning = "not_running",
-        NotFound = "not_found",
-        NoGrant = "no_grant",
-        Revoked = "revoked",
-        Expired = "expired",
-        LeaseOver = "lease_over",
-        Declined = "declined",
-        Locked = "locked",
-        Damaged = "damaged",
-        Forked = "forked",
-        Unreachable = "unreachable",
-        Invalid = "invalid",
-        Conflict = "conflict",
-        TooLarge = "too_large",
-        AlreadyExists = "already_exists",
-        Failed = "failed",
-        Unauthorized = "unauthorized",
-        Forbidden = "forbidden",
-        LoginRefused = "login_refused",
-        NeedsOauth = "needs_oauth",
-        Untrusted = "untrusted",
-        Rejected = "rejected",
-    }
+use crate::model::{id::some_of, path::PathError, time::Timestamp, value::ValueError};
+
+/// The stable error code that programs match on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Code {
+    Usage,
+    NotRunning,
+    NotFound,
+    NoGrant,
+    Revoked,
+    Expired,
+    LeaseOver,
+    Declined,
+    Locked,
+    Damaged,
+    Forked,
+    Unreachable,
+    Invalid,
+    Conflict,
+    TooLarge,
+    AlreadyExists,
+    Failed,
+    Unauthorized,
+    Forbidden,
+    LoginRefused,
+    NeedsOauth,
+    Untrusted,
+    Rejected,
 }
 
 impl Code {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
+    }
+
     /// The exit code of a command that ends with it.
     #[must_use]
     pub const fn exit(self) -> u8 {

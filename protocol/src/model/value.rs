@@ -7,26 +7,41 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr, VariantArray};
 
 use crate::model::{
     codec::Coded,
     limits::{ITEMS_PER_VALUE_MAX, NAME_MAX_BYTES, VALUE_MAX_BYTES},
-    words::words,
 };
 
-words! {
-    /// A value's type.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-    pub enum Type {
-        Text = "text",
-        Integer = "integer",
-        Decimal = "decimal",
-        Boolean = "boolean",
-        Date = "date",
-        Instant = "instant",
-        Bytes = "bytes",
-        List = "list",
-        Map = "map",
+/// A value's type.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr, VariantArray,
+)]
+#[strum(serialize_all = "snake_case")]
+pub enum Type {
+    Text,
+    Integer,
+    Decimal,
+    Boolean,
+    Date,
+    Instant,
+    Bytes,
+    List,
+    Map,
+}
+
+impl Type {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 

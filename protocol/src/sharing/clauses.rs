@@ -5,10 +5,9 @@
 
 pub mod sets;
 
-use crate::{
-    model::words::words,
-    wire::extras::{AskTerms, Clause, WithinLimits},
-};
+use strum::{EnumIter, EnumString, IntoStaticStr};
+
+use crate::wire::extras::{AskTerms, Clause, WithinLimits};
 
 /// The machine-readable line of a free-text clause.
 const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
@@ -19,13 +18,20 @@ const TEXT_MAX_BYTES: usize = 32 * 1024;
 /// Clauses with their salt, in the form that they also have on an ask.
 pub type Text = AskTerms;
 
-words! {
-    /// What enforces a clause. Each node decides this locally, and it is never sent.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum KeptBy {
-        Software = "software",
-        Check = "check",
-        Promise = "promise",
+/// What enforces a clause. Each node decides this locally, and it is never sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum KeptBy {
+    Software,
+    Check,
+    Promise,
+}
+
+impl KeptBy {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

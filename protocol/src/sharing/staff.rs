@@ -6,6 +6,7 @@ use std::fmt;
 
 use allod_crypto::{ct_eq, sha256};
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use crate::{
     model::{
@@ -14,7 +15,6 @@ use crate::{
         limits::NAME_MAX_BYTES,
         refusal::Refusal,
         time::Timestamp,
-        words::words,
     },
     peer::{about, unreviewed::Unreviewed},
     step::{
@@ -29,13 +29,28 @@ use crate::{
 /// Most logins of one company. Signing in reads them all.
 const LOGINS_MAX: usize = 256;
 
-words! {
-    /// What an employee may do. Each role may do all that those before it may.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-    pub enum Role {
-        View = "view",
-        Serve = "serve",
-        Owner = "owner",
+/// What an employee may do. Each role may do all that those before it may.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr,
+)]
+#[strum(serialize_all = "snake_case")]
+pub enum Role {
+    View,
+    Serve,
+    Owner,
+}
+
+impl Role {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 

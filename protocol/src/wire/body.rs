@@ -9,6 +9,7 @@ use allod_crypto::{
     xwing::{CIPHERTEXT_BYTES, PUBLIC_BYTES},
 };
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 pub use super::statement::{Resumed, Stated};
 use crate::{
@@ -23,7 +24,6 @@ use crate::{
         purpose::Purpose,
         time::Timestamp,
         value::Value,
-        words::words,
     },
     wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
 };
@@ -58,33 +58,51 @@ impl WireBody {
     }
 }
 
-words! {
-    /// Who runs a node. The node declares this itself.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum NodeKind {
-        Person = "person",
-        Vendor = "vendor",
-        /// A person's own assistant, which borrows as a company does.
-        Agent = "agent",
+/// Who runs a node. The node declares this itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum NodeKind {
+    Person,
+    Vendor,
+    /// A person's own assistant, which borrows as a company does.
+    Agent,
+}
+
+impl NodeKind {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// How a grant passes on what it covers.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum Mode {
-        /// This version and later ones.
-        Follow = "follow",
-        /// The version at the time of lending.
-        Once = "once",
-        /// The other side keeps nothing, and each read is live.
-        Reference = "reference",
-        /// This version and later ones become the other side's own records. Only a company gives.
-        Give = "give",
-    }
+/// How a grant passes on what it covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Mode {
+    /// This version and later ones.
+    Follow,
+    /// The version at the time of lending.
+    Once,
+    /// The other side keeps nothing, and each read is live.
+    Reference,
+    /// This version and later ones become the other side's own records. Only a company gives.
+    Give,
 }
 
 impl Mode {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
+    }
+
     /// The mode in which these selectors are lent unless another is named: `once` if all are computed answers.
     pub fn usual_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
         let mut selectors = selectors.into_iter().peekable();

@@ -7,6 +7,7 @@ use allod_protocol::{
     model::{codec::DecodeError, value::Value},
 };
 use serde_json::json;
+use strum::IntoEnumIterator;
 
 use crate::{Stuck, bodies::at, bytes16, bytes32, check, hex, home::tag, shown};
 
@@ -23,7 +24,7 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     {
         assert_eq!(Contents::open(&sealed, secret(), elsewhere), None);
     }
-    let bodies = Right::ALL.map(|right| Requested {
+    let bodies = Right::iter().map(|right| Requested {
         request,
         right,
         paths: Vec::new(),

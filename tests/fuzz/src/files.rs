@@ -18,6 +18,7 @@ use allod_protocol::model::{
     time::Timestamp,
     value::{Type, Value},
 };
+use strum::IntoEnumIterator;
 use tokio::io::AsyncReadExt;
 
 /// Reads it twice: the same bytes give the same records, each within the limits of records.
@@ -40,7 +41,7 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
 }
 
 fn is_explained(failure: &Failure) {
-    for lang in Lang::ALL {
+    for lang in Lang::iter() {
         let (what, attempt) = Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()));
         assert!(what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(), "{lang:?} {what}");
     }
@@ -179,7 +180,7 @@ pub fn mcp(bytes: &[u8]) {
 /// Values in the JSON of the control socket.
 pub fn control(bytes: &[u8]) {
     if let Ok(read) = serde_json::from_slice::<serde_json::Value>(bytes) {
-        for expected in Type::ALL {
+        for expected in Type::iter() {
             if let Ok(value) = json::from_json(expected, &read) {
                 assert_eq!(Value::decode(&value.encode()).as_ref(), Ok(&value));
                 let shown = json::to_typed(&value);
@@ -188,7 +189,7 @@ pub fn control(bytes: &[u8]) {
         }
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
-        for expected in Type::ALL {
+        for expected in Type::iter() {
             let _ = json::parse_input(expected, text);
         }
     }

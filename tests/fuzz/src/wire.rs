@@ -34,6 +34,7 @@ use allod_protocol::{
         session::{Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
+use strum::IntoEnumIterator;
 
 /// What decodes, encodes to the very bytes.
 fn coded<T: Coded>(bytes: &[u8]) -> Option<T> {
@@ -210,7 +211,7 @@ pub fn path(bytes: &[u8]) {
     }
     let _ = Purpose::parse(&text);
     let _ = LogId::beginning(&text);
-    for expected in Type::ALL {
+    for expected in Type::iter() {
         if let Ok(read) = Value::parse(expected, &text) {
             assert_eq!(Value::decode(&read.encode()).as_ref(), Ok(&read), "{expected:?}");
         }

@@ -17,6 +17,7 @@ use allod_protocol::{
     sharing::terms::sets,
 };
 use serde_json::Value;
+use strum::IntoEnumIterator;
 
 use super::keyword::{
     Keyword::{self, *},
@@ -78,7 +79,7 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         (_, "purposes") => list(0, rule(owner, "purpose")),
         (_, "for") => word_of(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])),
         (_, "format") => word_of(import::Format::WORDS.iter().copied()),
-        ("SetItemJson", "type") => word_of(value::Type::ALL.iter().map(|each| each.as_str())),
+        ("SetItemJson", "type") => word_of(value::Type::iter().map(|each| each.as_str())),
         ("AddLetterStep", "what") => vec![not(Enum(vec!["request", "escalation", "bounced"]))],
 
         ("Lend" | "PreviewGrant" | "SendAsk", "selectors" | "optional") => {

@@ -77,7 +77,8 @@ fn context() -> Value {
 }
 
 fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
-    Lang::ALL.map(|lang| json!({ "@language": lang.as_str(), "@value": Messages::of(lang).text(msg!(id, ..facts)) }))
+    [Lang::English, Lang::French]
+        .map(|lang| json!({ "@language": lang.as_str(), "@value": Messages::of(lang).text(msg!(id, ..facts)) }))
 }
 
 /// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.

@@ -17,6 +17,7 @@ use allod_messages::{
 use allod_protocol::model::{market::Category, value::Type};
 use itertools::Itertools;
 use serde_json::Value;
+use strum::IntoEnumIterator;
 
 use crate::terminal::{
     forms::{name_things, short_form},
@@ -176,7 +177,7 @@ fn requirement(one: &RequirementJson) -> String {
 
 /// One row of the comparison. Each text is quoted, and so is a name that no category knows.
 fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
-    let known = Category::ALL.into_iter().flat_map(facts::of).find(|fact| fact.name == name);
+    let known = Category::iter().flat_map(facts::of).find(|fact| fact.name == name);
     let is_number = |text: &str| text.bytes().all(|byte| b"0123456789.-".contains(&byte));
     let value = match value {
         Value::Bool(is) => translate(if *is { "page-yes" } else { "page-no" }),

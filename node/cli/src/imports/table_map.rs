@@ -9,6 +9,7 @@ use allod_messages::{
 };
 use allod_protocol::model::refusal::Code;
 use itertools::Itertools;
+use strum::IntoEnumIterator;
 
 use crate::{
     files::read_text_at_most,
@@ -92,7 +93,7 @@ pub async fn ask(mut table: Understood, read: impl AsyncFn(String) -> Done<Under
     }
     let mut open: BTreeSet<Topic> = table.unsure.iter().copied().collect();
     if open.is_empty() && !table.has_preview() {
-        open.extend(Topic::ALL);
+        open.extend(Topic::iter());
     }
     // A guess that the person has not been asked about is not offered as the default.
     let (mut guessed, mut misfits) = (open.clone(), 0);
@@ -126,7 +127,7 @@ pub async fn ask(mut table: Understood, read: impl AsyncFn(String) -> Done<Under
             match asking::line(format!("{} ", translate("table-confirm"))).await?.trim().to_lowercase().as_str() {
                 "y" | "yes" | "o" | "oui" => return Ok(map.to_text(&[])),
                 "" | "n" | "no" | "non" => return Err(CliError::failed(Code::Declined, "cli-not-confirmed")),
-                "c" | "change" | "corriger" => break open.extend(Topic::ALL),
+                "c" | "change" | "corriger" => break open.extend(Topic::iter()),
                 _ => {}
             }
         }

@@ -20,6 +20,7 @@ use allod_protocol::{
 };
 use itertools::Itertools;
 use serde::de::IgnoredAny;
+use strum::IntoEnumIterator;
 
 use super::{
     roster,
@@ -47,7 +48,7 @@ async fn download_customers(
 ) -> Reply<CustomerFileJson> {
     let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
     let wanted = wanted(&api, search, purpose).await?;
-    let lang = Lang::ALL.into_iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
+    let lang = Lang::iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
     let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
     let found = roster::current(&api).await?.find(&wanted, api.now());
     let mut elsewhere = others.get(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose))).await;

@@ -27,6 +27,7 @@ use axum::{
     http::{HeaderMap, HeaderValue, header::AUTHORIZATION},
     response::{IntoResponse, Response},
 };
+use strum::IntoEnumIterator;
 use tokio::sync::Mutex;
 
 use crate::{
@@ -167,7 +168,9 @@ async fn count(api: &Api) -> Reply<Metrics> {
     all.totals("webhook_attempts", "Attempts to deliver a webhook", "outcome", &api.kept::<Attempts>().counts());
 
     let rights = api.step(open_rights).await?;
-    let open = Right::ALL.map(|right| (right.as_str(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
+    let open: Vec<_> = Right::iter()
+        .map(|right| (right.as_str(), rights.iter().filter(|(one, _)| *one == right).count() as u64))
+        .collect();
     all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();
     all.gauge("rights_overdue", "Requests whose deadline has passed", overdue as u64);

@@ -26,6 +26,7 @@ use allod_protocol::{
     step::command::{Delivery, Hindrance},
 };
 use serde_json::{Value, json};
+use strum::IntoEnumIterator;
 
 use super::access_log::REQUEST_ID;
 use crate::idempotency_key;
@@ -86,7 +87,7 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
             ("person", false) => pattern(PERSON_PATTERN),
             ("kind", true) => pattern(NAME_PATTERN),
             ("id", true) => pattern(ID_PATTERN),
-            ("category", _) => or_empty(&Category::ALL.map(Category::as_str)),
+            ("category", _) => or_empty(&Vec::from_iter(Category::iter().map(Category::as_str))),
             ("from", _) => or_empty(&["customers", "markets"]),
             _ => continue,
         };
@@ -115,10 +116,9 @@ fn pattern(whole: &str) -> Value {
     json!({ "type": "string", "pattern": format!("^({whole})$") })
 }
 
-macro_rules! words {
-    ($of:ty) => {
-        json!({ "enum": <$of>::ALL.map(<$of>::as_str).to_vec() })
-    };
+fn enum_of<T: IntoEnumIterator + Into<&'static str>>() -> Value {
+    let words: Vec<&'static str> = T::iter().map(Into::into).collect();
+    json!({ "enum": words })
 }
 
 /// A schema, one of its members, and the keywords that this gets.
@@ -126,19 +126,19 @@ type Addition = (&'static str, &'static str, Value);
 
 fn states() -> Vec<Addition> {
     vec![
-        ("AskedJson", "state", words!(AskDelivery)),
-        ("ClauseJson", "kept_by", words!(Enforcement)),
-        ("CodeJson", "reach", words!(CodeReach)),
-        ("CodeJson", "risk", words!(CodeRisk)),
-        ("ErrorBody", "code", words!(Code)),
-        ("IntentJson", "category", words!(Category)),
-        ("MessageJson", "state", words!(MessageState)),
-        ("OfferPlaceJson", "state", words!(OfferDelivery)),
-        ("OwnOfferJson", "state", words!(OfferDelivery)),
-        ("OwnOfferJson", "ended", words!(OfferEnding)),
-        ("PairingJson", "stage", words!(PairingState)),
-        ("ToldJson", "state", words!(Delivery)),
-        ("ToldJson", "because", words!(Hindrance)),
+        ("AskedJson", "state", enum_of::<AskDelivery>()),
+        ("ClauseJson", "kept_by", enum_of::<Enforcement>()),
+        ("CodeJson", "reach", enum_of::<CodeReach>()),
+        ("CodeJson", "risk", enum_of::<CodeRisk>()),
+        ("ErrorBody", "code", enum_of::<Code>()),
+        ("IntentJson", "category", enum_of::<Category>()),
+        ("MessageJson", "state", enum_of::<MessageState>()),
+        ("OfferPlaceJson", "state", enum_of::<OfferDelivery>()),
+        ("OwnOfferJson", "state", enum_of::<OfferDelivery>()),
+        ("OwnOfferJson", "ended", enum_of::<OfferEnding>()),
+        ("PairingJson", "stage", enum_of::<PairingState>()),
+        ("ToldJson", "state", enum_of::<Delivery>()),
+        ("ToldJson", "because", enum_of::<Hindrance>()),
     ]
 }
 
@@ -206,11 +206,11 @@ fn offer_file() -> Value {
     let mut price = object(&["currency"], price);
     price["anyOf"] = ["once", "monthly", "kwh"].iter().map(|member| json!({ "required": [member] })).collect();
     let (bound, is) = (json!({ "type": ["string", "number"] }), json!({ "type": ["string", "number", "boolean"] }));
-    let answer = word(ComputedAnswer::ALL.map(ComputedAnswer::as_str).to_vec());
+    let answer = word(ComputedAnswer::iter().map(ComputedAnswer::as_str).collect());
     let criterion = object(&["answer"], json!({ "answer": answer, "min": bound, "max": bound, "is": is }));
     let members = json!({
         "name": { "type": "string", "minLength": 1, "maxLength": NAME_MAX_BYTES },
-        "category": word(Category::ALL.map(Category::as_str).to_vec()),
+        "category": word(Category::iter().map(Category::as_str).collect()),
         "areas": list(text("A country such as FR, or a part of one such as FR-69.")),
         "valid": text("A duration such as 30d, or a date, a year ahead at most. Without it, 30 days."),
         "price": price,

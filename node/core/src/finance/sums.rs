@@ -16,6 +16,7 @@ use allod_formats::payee::{self, category};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
+use strum::VariantArray;
 
 use super::{Books, FUTURE, OWN, Payment, REPAID};
 
@@ -164,7 +165,7 @@ impl<'b> Totals<'b> {
     }
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, VariantArray)]
 enum List {
     Payments,
     Refunds,
@@ -173,8 +174,6 @@ enum List {
 }
 
 impl List {
-    const ALL: [Self; 4] = [Self::Payments, Self::Refunds, Self::Income, Self::LeftOut];
-
     fn of(self, books: &Books) -> &[Payment] {
         match self {
             Self::Payments => &books.payments,
@@ -215,11 +214,11 @@ struct Monthly {
 
 /// The monthly sums of all lists.
 #[derive(Default)]
-pub(super) struct Sums([Monthly; 4]);
+pub(super) struct Sums([Monthly; List::VARIANTS.len()]);
 
 impl Sums {
     pub(super) fn of(books: &Books) -> Self {
-        Self(List::ALL.map(|list| Monthly::of(list.of(books))))
+        Self(std::array::from_fn(|place| Monthly::of(List::VARIANTS[place].of(books))))
     }
 }
 
@@ -315,7 +314,7 @@ impl Books {
     #[must_use]
     pub fn lines_of(&self, records: &HashSet<&str>, days: &RangeInclusive<Date>) -> Vec<Line<'_>> {
         let mut lines = Vec::new();
-        for list in List::ALL {
+        for &list in List::VARIANTS {
             let payments = list.of(self);
             let near = payments[within(payments, days, |payment| payment.day)].iter();
             let found = near.filter(|payment| records.contains(&*payment.record));

@@ -14,6 +14,7 @@ use allod_protocol::{
     wire::offer::{Hours, Price},
 };
 use itertools::Itertools;
+use strum::IntoStaticStr;
 
 use self::year::{Band, DAY_MINUTES, YEAR_SECONDS};
 pub use self::{
@@ -52,19 +53,26 @@ impl Cost {
     }
 }
 
-allod_protocol::words! {
-    /// Why no price can be told.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Unpriced {
-        /// There is less than a day of readings.
-        NoReadings = "no_readings",
-        /// A rate uses the meter's off-peak hours, and the person has not entered them.
-        NoOffPeak = "no_off_peak",
-        UnknownZone = "unknown_zone",
-        /// It has both the meter's hours and hours by another clock than the person's.
-        TwoClocks = "two_clocks",
-        /// The numbers are beyond any real price or meter.
-        OutOfRange = "out_of_range",
+/// Why no price can be told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Unpriced {
+    /// There is less than a day of readings.
+    NoReadings,
+    /// A rate uses the meter's off-peak hours, and the person has not entered them.
+    NoOffPeak,
+    UnknownZone,
+    /// It has both the meter's hours and hours by another clock than the person's.
+    TwoClocks,
+    /// The numbers are beyond any real price or meter.
+    OutOfRange,
+}
+
+impl Unpriced {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

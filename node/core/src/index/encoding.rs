@@ -21,6 +21,7 @@ use allod_protocol::{
     sharing::gift::ID_PREFIX,
 };
 use serde_json::{Value as Json, json};
+use strum::VariantArray;
 
 use super::words;
 
@@ -291,7 +292,7 @@ impl<'a> Iterator for Fields<'a> {
         } else {
             take_text(&mut self.rest)?
         };
-        let (of, at) = (*Type::ALL.get(usize::from(flags & TYPE_BITS))?, Timestamp::from_millis(self.at));
+        let (of, at) = (*Type::VARIANTS.get(usize::from(flags & TYPE_BITS))?, Timestamp::from_millis(self.at));
         Some(Field { name, of, waits: flags & WAITS != 0, at, source: self.source, text, searched })
     }
 }

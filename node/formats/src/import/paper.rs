@@ -21,6 +21,7 @@ use allod_protocol::model::{
 };
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
+use strum::{EnumString, IntoStaticStr};
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
@@ -91,20 +92,33 @@ pub enum Category {
     Other,
 }
 
-allod_protocol::words! {
-    /// What a paper is besides its [`Category`].
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-    #[serde(rename_all = "snake_case")]
-    pub enum Subtype {
-        Reminder = "reminder",
-        /// It replaces an earlier invoice.
-        Correction = "correction",
-        /// A mail that names a bill without attaching it.
-        Announcement = "announcement",
-        /// A mail that says that a price goes up.
-        PriceNotice = "price_notice",
-        /// A mail or a file that may be a bill, and could not be read.
-        Unread = "unread",
+/// What a paper is besides its [`Category`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum Subtype {
+    Reminder,
+    /// It replaces an earlier invoice.
+    Correction,
+    /// A mail that names a bill without attaching it.
+    Announcement,
+    /// A mail that says that a price goes up.
+    PriceNotice,
+    /// A mail or a file that may be a bill, and could not be read.
+    Unread,
+}
+
+impl Subtype {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 

@@ -4,6 +4,7 @@
 
 use allod_protocol::model::refusal::Fact;
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, IntoStaticStr};
 
 /// A position in a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -223,76 +224,71 @@ impl Skipped {
     }
 }
 
-macro_rules! words {
-    ($(#[$of:meta])* $type:ident { $( $(#[$doc:meta])* $name:ident = $word:literal, )* }) => {
-        $(#[$of])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        pub enum $type { $( $(#[$doc])* $name, )* }
-
-        impl $type {
-            /// All variants.
-            pub const ALL: &'static [Self] = &[ $( Self::$name, )* ];
-
-            /// The name by which a message selects its sentence.
-            #[must_use]
-            pub const fn as_str(self) -> &'static str {
-                match self { $( Self::$name => $word, )* }
-            }
-        }
-    };
+/// The apparent type of a file that cannot be imported or has no records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum LooksLike {
+    Pdf,
+    Zip,
+    Gzip,
+    Picture,
+    Sqlite,
+    OldOffice,
+    Empty,
+    Binary,
+    Mail,
+    /// An archive or a workbook that is damaged, or locked by a password.
+    Damaged,
+    /// An archive that unpacks to more than the limit.
+    TooLarge,
+    Invitation,
+    Markup,
+    PlainText,
+    /// A vCard file without one whole card.
+    CutCards,
+    NoCards,
+    NoRows,
+    NoObjects,
+    /// An export without records.
+    NoRecords,
+    /// An electrocardiogram or a clinic's record in an export of Apple Health.
+    MedicalRecord,
+    /// XML that is not one whole invoice with a total.
+    NoInvoice,
 }
 
-words! {
-    /// The apparent type of a file that cannot be imported or has no records.
-    LooksLike {
-        Pdf = "pdf",
-        Zip = "zip",
-        Gzip = "gzip",
-        Picture = "picture",
-        Sqlite = "sqlite",
-        OldOffice = "old-office",
-        Empty = "empty",
-        Binary = "binary",
-        Mail = "mail",
-        /// An archive or a workbook that is damaged, or locked by a password.
-        Damaged = "damaged",
-        /// An archive that unpacks to more than the limit.
-        TooLarge = "too-large",
-        Invitation = "invitation",
-        Markup = "markup",
-        PlainText = "plain-text",
-        /// A vCard file without one whole card.
-        CutCards = "cut-cards",
-        NoCards = "no-cards",
-        NoRows = "no-rows",
-        NoObjects = "no-objects",
-        /// An export without records.
-        NoRecords = "no-records",
-        /// An electrocardiogram or a clinic's record in an export of Apple Health.
-        MedicalRecord = "medical-record",
-        /// XML that is not one whole invoice with a total.
-        NoInvoice = "no-invoice",
+impl LooksLike {
+    /// The name by which a message selects its sentence.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// The kind of a JSON syntax error.
-    JsonFault {
-        Cut = "cut",
-        Value = "value",
-        Separator = "separator",
-        TrailingComma = "trailing-comma",
-        Name = "name",
-        Number = "number",
-        Text = "text",
-        More = "more",
-        TooDeep = "too-deep",
-        Records = "records",
-        Other = "other",
-    }
+/// The kind of a JSON syntax error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum JsonFault {
+    Cut,
+    Value,
+    Separator,
+    TrailingComma,
+    Name,
+    Number,
+    Text,
+    More,
+    TooDeep,
+    Records,
+    Other,
 }
 
 impl JsonFault {
+    /// The name by which a message selects its sentence.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
     pub(super) fn of(sentence: &str) -> Self {
         const BEGINNINGS: [(&str, JsonFault); 14] = [
             ("expected value", JsonFault::Value),

@@ -1,5 +1,7 @@
 //! Why an offer's file is refused.
 
+use strum::IntoStaticStr;
+
 /// What is wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the offer's member \"{member}\" is refused: {}", fault.as_str())]
@@ -18,34 +20,41 @@ impl OfferError {
     }
 }
 
-allod_protocol::words! {
-    /// What a member should have been.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Fault {
-        Json = "json",
-        TooLarge = "too-large",
-        Missing = "missing",
-        Unknown = "unknown",
-        Repeated = "repeated",
-        Object = "object",
-        List = "list",
-        Text = "text",
-        Word = "word",
-        Number = "number",
-        Integer = "integer",
-        Boolean = "boolean",
-        Currency = "currency",
-        /// The price names no amount.
-        NoAmount = "no-amount",
-        Area = "area",
-        Zone = "zone",
-        Time = "time",
-        /// A rate has both a range and the meter's hours.
-        Hours = "hours",
-        Days = "days",
-        Valid = "valid",
-        Keeps = "keeps",
-        Path = "path",
-        Criterion = "criterion",
+/// What a member should have been.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Fault {
+    Json,
+    TooLarge,
+    Missing,
+    Unknown,
+    Repeated,
+    Object,
+    List,
+    Text,
+    Word,
+    Number,
+    Integer,
+    Boolean,
+    Currency,
+    /// The price names no amount.
+    NoAmount,
+    Area,
+    Zone,
+    Time,
+    /// A rate has both a range and the meter's hours.
+    Hours,
+    Days,
+    Valid,
+    Keeps,
+    Path,
+    Criterion,
+}
+
+impl Fault {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }

@@ -4,11 +4,12 @@ use std::sync::LazyLock;
 
 use allod_protocol::model::{market::Category, value::Type};
 use serde::{Deserialize, Deserializer, de::Error};
+use strum::EnumCount;
 
 use crate::lang::Lang;
 
-/// In the order of [`Category::ALL`].
-const FILES: [&str; Category::ALL.len()] = [
+/// In the order of [`Category`].
+const FILES: [&str; Category::COUNT] = [
     include_str!("facts/energy.toml"),
     include_str!("facts/phone.toml"),
     include_str!("facts/insurance.toml"),

@@ -1,6 +1,7 @@
 //! Tests what an offer's file may say, and what its writer is told.
 
 use allod_protocol::wire::offer::{Hours, Rate};
+use strum::IntoEnumIterator;
 
 use super::*;
 use crate::lang::Lang;
@@ -93,8 +94,8 @@ fn amounts_and_hours_have_one_written_form() {
 
 #[test]
 fn every_category_has_facts_in_both_languages() {
-    for category in Category::ALL {
-        assert!(facts::of(category).iter().all(|fact| Lang::ALL.iter().all(|lang| !fact.label(*lang).is_empty())));
+    for category in Category::iter() {
+        assert!(facts::of(category).iter().all(|fact| Lang::iter().all(|lang| !fact.label(lang).is_empty())));
     }
     assert!(facts::of(Category::Moving).iter().any(|fact| fact.name == "packing"));
 }

@@ -5,6 +5,7 @@
 
 use allod_protocol::model::market::{Board, MarketUrl};
 use rusqlite::params;
+use strum::{EnumString, IntoStaticStr};
 
 use super::ledger::{Ledger, millis};
 use crate::{
@@ -22,15 +23,28 @@ pub struct Link {
     pub state: Option<LinkState>,
 }
 
-allod_protocol::words! {
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum LinkState {
-        /// It is connected, and has answered.
-        Linked = "linked",
-        /// It proved its key, and then hung up: its operator has not named us.
-        OneSided = "one_sided",
-        /// Its routes or its gossip port do not answer, or it does not gossip.
-        Unreachable = "unreachable",
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum LinkState {
+    /// It is connected, and has answered.
+    Linked,
+    /// It proved its key, and then hung up: its operator has not named us.
+    OneSided,
+    /// Its routes or its gossip port do not answer, or it does not gossip.
+    Unreachable,
+}
+
+impl LinkState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// The case that a word names.
+    #[must_use]
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
     }
 }
 

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 use allod_api::Proceeding;
 use itertools::Itertools;
 use serde::Deserialize;
+use strum::IntoEnumIterator;
 
 use super::{standing, wording::label};
 use crate::Lang;
@@ -30,7 +31,7 @@ pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
     let mut asked = standing::asked(proceeding);
     asked.retain(|asked| match PHRASES.questions.get(asked) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
-        None => asked != "copy" && Lang::ALL.iter().any(|lang| text.contains(&label(asked, *lang).to_lowercase())),
+        None => asked != "copy" && Lang::iter().any(|lang| text.contains(&label(asked, lang).to_lowercase())),
     });
     asked
 }

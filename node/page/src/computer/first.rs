@@ -24,6 +24,7 @@ use axum::{
     response::Response,
 };
 use maud::{Markup, html};
+use strum::IntoEnumIterator;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
 
@@ -73,7 +74,7 @@ async fn language(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
-    let locales = Lang::ALL.map(|lang| (lang.as_str(), Locale::new(lang)));
+    let locales: Vec<_> = Lang::iter().map(|lang| (lang.as_str(), Locale::new(lang))).collect();
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
         form.sides.even method="post" action=(context.to("/first")) {

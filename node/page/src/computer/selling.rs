@@ -17,6 +17,7 @@ use allod_messages::{
 };
 use allod_protocol::model::market::{Category, ComputedAnswer};
 use maud::{Markup, Render, html};
+use strum::IntoEnumIterator;
 
 use self::{draft::Rest, form::Form};
 use crate::{
@@ -255,7 +256,7 @@ async fn new(context: PageContext, asked: FormData) -> PageResult {
         form.part action="/shop/offers/new" {
             fieldset {
                 (title_legend("offers-which-category"))
-                @for word in Category::ALL.map(Category::as_str) {
+                @for word in Category::iter().map(Category::as_str) {
                     (Choice::radio("category", word, word).required(true)
                         .label(selling::category(lang(), word).render()))
                 }

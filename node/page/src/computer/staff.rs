@@ -13,6 +13,7 @@ use axum::{
     routing,
 };
 use maud::{Markup, html};
+use strum::IntoEnumIterator;
 
 use crate::{
     computer::places::for_a_company,
@@ -63,7 +64,7 @@ async fn show(context: PageContext) -> PageResult {
             (subheading("staff-add"))
             (Field::text("name", "staff-name", ""))
             (choice_group("staff-role", html! {
-                @for role in Role::ALL.map(Role::as_str) {
+                @for role in Role::iter().map(Role::as_str) {
                     @let (title, how) = (say(format!("staff-role-{role}")), say(format!("staff-role-{role}-how")));
                     (Choice::radio("role", role, role).required(true).titled(title, how))
                 }

@@ -13,6 +13,7 @@ use allod_protocol::model::{
     path::{ID_FIELD, ONLY_FOR},
 };
 use maud::{Markup, html};
+use strum::IntoEnumIterator;
 
 use super::{
     form::{Choice, Select},
@@ -34,7 +35,7 @@ const THINGS: [(&str, &[&str]); 6] = [
 pub fn offered() -> Vec<(String, Vec<String>)> {
     let selectors = |fields: &[&str]| fields.iter().map(|field| format!("{ME}/{field}")).collect();
     let things = THINGS.into_iter().map(|(name, fields)| (name.to_owned(), selectors(fields)));
-    things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
+    things.chain(ComputedAnswer::iter().map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
 }
 
 /// The inputs in which a company names details of its own, each with the input that says whether it is required.

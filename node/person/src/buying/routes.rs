@@ -31,6 +31,7 @@ use allod_protocol::{
     step::command,
 };
 use itertools::Itertools;
+use strum::IntoEnumIterator;
 use tokio::time::Instant;
 
 use super::{
@@ -229,7 +230,7 @@ async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<Fol
 
 async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
     let named: Vec<Category> = new.categories.iter().map(|word| category(word)).try_collect()?;
-    follow(&api, new.name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await
+    follow(&api, new.name, if named.is_empty() { Category::iter().collect() } else { named }).await
 }
 
 async fn unfollow_offers(api: Api, UnfollowOffers { name }: UnfollowOffers) -> Reply<FollowedJson> {

@@ -1,6 +1,7 @@
 //! Bodies, limits and handlers of the two log entries of a rights request.
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, IntoStaticStr};
 
 use super::{Outcome, Parcel, Request, RequestId, offer};
 use crate::{
@@ -11,7 +12,6 @@ use crate::{
         path::{CONCLUDED, Path, Selector},
         refusal::Refusal,
         time::Timestamp,
-        words::words,
     },
     peer::{
         about,
@@ -34,26 +34,31 @@ const TOLD_MAX: usize = 64;
 /// The maximum length of a path or a recipient's name. The longest valid path has 258 bytes.
 const ITEM_MAX_BYTES: usize = 258;
 
-words! {
-    /// What a person asks for.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-    pub enum Right {
-        Access = "access",
-        Erase = "erase",
-        Port = "port",
-        Rectify = "rectify",
-        Restrict = "restrict",
-        Object = "object",
-        /// Asks that a human review an automated decision.
-        Review = "review",
-        /// Ends a running contract.
-        Cancel = "cancel",
-        /// Withdraws from a purchase.
-        Undo = "undo",
-    }
+/// What a person asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Right {
+    Access,
+    Erase,
+    Port,
+    Rectify,
+    Restrict,
+    Object,
+    /// Asks that a human review an automated decision.
+    Review,
+    /// Ends a running contract.
+    Cancel,
+    /// Withdraws from a purchase.
+    Undo,
 }
 
 impl Right {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
     /// Whether the answer brings the person records.
     #[must_use]
     pub fn brings_records(self) -> bool {

@@ -7,6 +7,7 @@
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use strum::{EnumString, IntoStaticStr};
 
 use super::{
     Contents, PATIENCE, Place, Request, RequestId, offer,
@@ -19,7 +20,6 @@ use crate::{
         limits::RESTORE_PAUSE,
         refusal::Refusal,
         time::Timestamp,
-        words::words,
     },
     peer::{
         case::Case,
@@ -56,16 +56,23 @@ pub struct Part {
     pub gone: bool,
 }
 
-words! {
-    /// The progress of a parcel's transfer.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Transfer {
-        UnderWay = "under_way",
-        /// We hold the values back, because the peer's identity is in doubt.
-        Held = "held",
-        Complete = "complete",
-        /// Some parts will never arrive.
-        Lost = "lost",
+/// The progress of a parcel's transfer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Transfer {
+    UnderWay,
+    /// We hold the values back, because the peer's identity is in doubt.
+    Held,
+    Complete,
+    /// Some parts will never arrive.
+    Lost,
+}
+
+impl Transfer {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

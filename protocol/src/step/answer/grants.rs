@@ -1,42 +1,69 @@
 //! Types for asks, grants and their use in commands and answers.
 
+use strum::{EnumIter, EnumString, IntoStaticStr};
+
 use crate::{
-    model::{path::Selector, purpose::Purpose, time::Timestamp, words::words},
+    model::{path::Selector, purpose::Purpose, time::Timestamp},
     wire::body::Mode,
 };
 
-words! {
-    /// Which way a grant goes, seen from here.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    #[serde(rename_all = "snake_case")]
-    pub enum Direction {
-        /// We lend.
-        Given = "given",
-        /// We hold.
-        Held = "held",
+/// Which way a grant goes, seen from here.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumIter, EnumString, IntoStaticStr,
+)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum Direction {
+    /// We lend.
+    Given,
+    /// We hold.
+    Held,
+}
+
+impl Direction {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// Who asked whom.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    #[serde(rename_all = "snake_case")]
-    pub enum AskDirection {
-        /// The peer asked us.
-        In = "in",
-        /// We asked the peer.
-        Out = "out",
+/// Who asked whom.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumIter, EnumString, IntoStaticStr,
+)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum AskDirection {
+    /// The peer asked us.
+    In,
+    /// We asked the peer.
+    Out,
+}
+
+impl AskDirection {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum AskState {
-        Open = "open",
-        Granted = "granted",
-        Partly = "partly",
-        Declined = "declined",
-        Withdrawn = "withdrawn",
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum AskState {
+    Open,
+    Granted,
+    Partly,
+    Declined,
+    Withdrawn,
+}
+
+impl AskState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -88,36 +115,57 @@ pub struct GrantedView {
     pub lease_until: Option<Timestamp>,
 }
 
-words! {
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum GrantState {
-        Active = "active",
-        Suspended = "suspended",
-        Revoked = "revoked",
-        Expired = "expired",
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum GrantState {
+    Active,
+    Suspended,
+    Revoked,
+    Expired,
+}
+
+impl GrantState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// Whether the holder said that it dropped keys and cells.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum Purge {
-        None = "none",
-        Awaited = "awaited",
-        Confirmed = "confirmed",
+/// Whether the holder said that it dropped keys and cells.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Purge {
+    None,
+    Awaited,
+    Confirmed,
+}
+
+impl Purge {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// What is known of a copy whose holder has not signed that it dropped it.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Unconfirmed {
-        /// The holder has not received the end of the grant, so it can still read its copy.
-        Untold = "untold",
-        /// The holder has received the revocation.
-        Heard = "heard",
-        /// Since a restore the holder's node does not know the grant. Another copy of its data may.
-        Lost = "lost",
+/// What is known of a copy whose holder has not signed that it dropped it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Unconfirmed {
+    /// The holder has not received the end of the grant, so it can still read its copy.
+    Untold,
+    /// The holder has received the revocation.
+    Heard,
+    /// Since a restore the holder's node does not know the grant. Another copy of its data may.
+    Lost,
+}
+
+impl Unconfirmed {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

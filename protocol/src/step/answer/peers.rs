@@ -4,6 +4,7 @@ use std::time::Duration;
 
 pub use allod_crypto::pairing::Emoji;
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use crate::{
     model::{
@@ -14,19 +15,25 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
-        words::words,
     },
     wire::body::{Mode, NodeKind},
 };
 
-words! {
-    /// Whether a peer has stored an entry durably, or gets it when it is back online.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-    pub enum Delivery {
-        Delivered = "delivered",
-        Queued = "queued",
-        /// The peer is away, and a market says that it keeps the entry for it.
-        Kept = "kept",
+/// Whether a peer has stored an entry durably, or gets it when it is back online.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Delivery {
+    Delivered,
+    Queued,
+    /// The peer is away, and a market says that it keeps the entry for it.
+    Kept,
+}
+
+impl Delivery {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -38,44 +45,60 @@ pub struct DeliveryStatus {
     pub because: Option<Hindrance>,
 }
 
-words! {
-    /// Why an entry has not reached a peer.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-    pub enum Hindrance {
-        /// It is not connected.
-        Offline = "offline",
-        /// What answers in its place says that it does not know us.
-        Unrecognised = "unrecognised",
-        /// It is connected, but did not acknowledge in time.
-        Unanswered = "unanswered",
-        /// This home was restored, and its person has not resumed its grants.
-        Suspended = "suspended",
-        /// This home is an older copy than the peer knows, so the peer accepts nothing more from it.
-        OlderCopy = "older_copy",
-        /// The peer showed two histories: nothing more is lent to it.
-        Forked = "forked",
-        /// The peer was restored from a backup, and gets no values for now.
-        Paused = "paused",
-        /// Two nodes claim to be the same side.
-        Contested = "contested",
+/// Why an entry has not reached a peer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Hindrance {
+    /// It is not connected.
+    Offline,
+    /// What answers in its place says that it does not know us.
+    Unrecognised,
+    /// It is connected, but did not acknowledge in time.
+    Unanswered,
+    /// This home was restored, and its person has not resumed its grants.
+    Suspended,
+    /// This home is an older copy than the peer knows, so the peer accepts nothing more from it.
+    OlderCopy,
+    /// The peer showed two histories: nothing more is lent to it.
+    Forked,
+    /// The peer was restored from a backup, and gets no values for now.
+    Paused,
+    /// Two nodes claim to be the same side.
+    Contested,
+}
+
+impl Hindrance {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// The progress of a pairing. Later stages are greater.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-    #[serde(rename_all = "snake_case")]
-    pub enum PairingStage {
-        /// The invitation is open, or the other side is being dialled.
-        Open = "open",
-        /// Both screens show the words: people compare.
-        Comparing = "comparing",
-        /// We confirmed, the other side has not.
-        Waiting = "waiting",
-        /// Both confirmed.
-        Paired = "paired",
-        /// It ended without a relationship. [`PairingView::ended`] has the reason.
-        Ended = "ended",
+/// The progress of a pairing. Later stages are greater.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr,
+)]
+#[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
+pub enum PairingStage {
+    /// The invitation is open, or the other side is being dialled.
+    Open,
+    /// Both screens show the words: people compare.
+    Comparing,
+    /// We confirmed, the other side has not.
+    Waiting,
+    /// Both confirmed.
+    Paired,
+    /// It ended without a relationship. [`PairingView::ended`] has the reason.
+    Ended,
+}
+
+impl PairingStage {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -159,25 +182,39 @@ pub struct Asking {
     pub terms: Option<String>,
 }
 
-words! {
-    /// A relationship's state as people see it.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-    pub enum PeerState {
-        Pending = "pending",
-        Paired = "paired",
-        Frozen = "frozen",
-        Closed = "closed",
-        /// This home was restored from a backup. Its grants are suspended until the person resumes them.
-        Restored = "restored",
+/// A relationship's state as people see it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum PeerState {
+    Pending,
+    Paired,
+    Frozen,
+    Closed,
+    /// This home was restored from a backup. Its grants are suspended until the person resumes them.
+    Restored,
+}
+
+impl PeerState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
-words! {
-    /// The way that a connection takes.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-    pub enum Via {
-        Direct = "direct",
-        Market = "market",
+/// The way that a connection takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Via {
+    Direct,
+    Market,
+}
+
+impl Via {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -317,21 +354,28 @@ impl Concern {
     }
 }
 
-words! {
-    /// The result of verifying a peer's domain.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum DomainState {
-        /// The first check has not ended.
-        Checking = "checking",
-        /// The domain has never answered.
-        Unchecked = "unchecked",
-        Proven = "proven",
-        /// It was proven, and has not answered or been asked lately.
-        Stale = "stale",
-        /// The domain does not name the key, and never did.
-        Denied = "denied",
-        /// It was proven. Now the domain does not name the key, or the peer does not show it.
-        Gone = "gone",
+/// The result of verifying a peer's domain.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum DomainState {
+    /// The first check has not ended.
+    Checking,
+    /// The domain has never answered.
+    Unchecked,
+    Proven,
+    /// It was proven, and has not answered or been asked lately.
+    Stale,
+    /// The domain does not name the key, and never did.
+    Denied,
+    /// It was proven. Now the domain does not name the key, or the peer does not show it.
+    Gone,
+}
+
+impl DomainState {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -19,6 +19,7 @@ use allod_protocol::{
     wire::extras::{Extras, Speaks},
 };
 use allod_sim::{World, evil::Evil, network::NodeId, story::Terms};
+use strum::IntoEnumIterator;
 
 use super::{
     restoring::backup,
@@ -357,7 +358,7 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
 #[test]
 fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_longer_reads_them() {
     let (mut world, alice, shop) = paired(2_210);
-    let ids = Right::ALL.map(|right| ask(&mut world, alice, "shop", right, &[]));
+    let ids: Vec<_> = Right::iter().map(|right| ask(&mut world, alice, "shop", right, &[])).collect();
     let queue = world
         .outcome(shop, allod_protocol::exchanges::rights::List { ours: Some(false), page: allod_sim::story::all() })
         .unwrap();

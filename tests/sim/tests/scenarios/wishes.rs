@@ -32,6 +32,7 @@ use allod_sim::{
     story::all,
     trade::{self, KEEPS, OWN_TEXT},
 };
+use strum::IntoEnumIterator;
 
 use super::{answering, restoring::backup};
 
@@ -339,7 +340,7 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
     let people: Vec<NodeId> = (0..52).map(|number| world.person(&format!("p{number}"))).collect();
     for person in &people {
         world.pair(volt, *person);
-        follow(&mut world, *person, &Category::ALL);
+        follow(&mut world, *person, &Vec::from_iter(Category::iter()));
     }
     world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
     world.crash(volt);

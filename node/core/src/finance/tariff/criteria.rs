@@ -7,22 +7,30 @@ use allod_protocol::{
     },
     wire::offer::Criterion,
 };
+use strum::IntoStaticStr;
 
-allod_protocol::words! {
-    /// Whether a criterion is met, or why not. All but the first make the offer fail.
-    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-    pub enum Verdict {
-        Met = "met",
-        TooLow = "too_low",
-        TooHigh = "too_high",
-        /// The answer is not the one that `is` names.
-        Differs = "differs",
-        /// The person has too little data for the answer.
-        Missing = "missing",
-        /// The answer is an amount in another currency than the offer's.
-        OtherCurrency = "other_currency",
-        /// This version does not know the answer, or the test does not fit its type.
-        Unknown = "unknown",
+/// Whether a criterion is met, or why not. All but the first make the offer fail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Verdict {
+    Met,
+    TooLow,
+    TooHigh,
+    /// The answer is not the one that `is` names.
+    Differs,
+    /// The person has too little data for the answer.
+    Missing,
+    /// The answer is an amount in another currency than the offer's.
+    OtherCurrency,
+    /// This version does not know the answer, or the test does not fit its type.
+    Unknown,
+}
+
+impl Verdict {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

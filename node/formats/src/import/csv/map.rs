@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_protocol::model::path::{FieldName, Kind};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use strum::EnumIter;
 use utoipa::ToSchema;
 
 use super::super::{
@@ -180,7 +181,7 @@ impl<'de> Deserialize<'de> for Column {
 }
 
 /// Something that a table may leave open, named as its key in a map. They are asked in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, EnumIter)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = TableTopic)]
 pub enum Topic {
@@ -204,27 +205,6 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// All topics, in the order in which they are asked.
-    pub const ALL: [Self; 17] = [
-        Self::Kind,
-        Self::Date,
-        Self::Days,
-        Self::Counterparty,
-        Self::Amount,
-        Self::Credit,
-        Self::Direction,
-        Self::Out,
-        Self::Signs,
-        Self::Credits,
-        Self::Decimal,
-        Self::Unit,
-        Self::Fee,
-        Self::Currency,
-        Self::Supply,
-        Self::Values,
-        Self::Measure,
-    ];
-
     /// Its key in a map.
     #[must_use]
     pub fn key(self) -> String {

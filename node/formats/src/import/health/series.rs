@@ -15,6 +15,7 @@ use allod_protocol::model::{
 };
 use jiff::{Span, civil::Date};
 use serde::{Deserialize, Serialize};
+use strum::{EnumIter, IntoEnumIterator};
 
 use crate::import::{ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, too_large};
 
@@ -29,7 +30,7 @@ const DAYS: Range<i32> = -25_567..84_006;
 /// The longest sample. Some apps write one for a whole day, which has 25 hours when clocks go back.
 const SAMPLE_MAX_SECONDS: u32 = 25 * 3_600;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter)]
 pub(super) enum Measure {
     Steps,
     Sleep,
@@ -39,8 +40,6 @@ pub(super) enum Measure {
 }
 
 impl Measure {
-    const ALL: [Self; 5] = [Self::Steps, Self::Sleep, Self::InBed, Self::Weight, Self::Pulse];
-
     /// Its name and its unit in a record.
     const fn words(self) -> [&'static str; 2] {
         match self {
@@ -176,7 +175,7 @@ impl Series {
             return None;
         };
         let series = Self {
-            measure: Measure::ALL.into_iter().find(|known| known.words()[0] == measure)?,
+            measure: Measure::iter().find(|known| known.words()[0] == measure)?,
             day: Some(day_number(text("date")?.parse().ok()?)).filter(|day| DAYS.contains(day))?,
             source: text("source")?,
             device: Device::named(&text("device").unwrap_or_default()),

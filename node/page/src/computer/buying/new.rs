@@ -7,6 +7,7 @@ use allod_messages::{buying, terms::title};
 use allod_protocol::model::market::{Area, Category};
 use axum::response::Response;
 use maud::html;
+use strum::IntoEnumIterator;
 
 use super::parts::{Form, passed_on, path, typed_currency, usual_currency};
 use crate::{
@@ -40,7 +41,7 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
     let sets = context.items(ListTerms::new()).await?;
     let has_more = mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
     let form = Form::new(&mut context, typed, mistake);
-    let categories = Category::ALL.map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
+    let categories = Category::iter().map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
     let terms = sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang())));
     context.question(Tab::Buy, "wishes-page-new-title").show(html! {
         (back("/buy", "page-place-buy"))

@@ -7,6 +7,7 @@ use allod_api::{
 use allod_messages::buying;
 use allod_protocol::{model::market::Category, step::command::PeerState, wire::body::NodeKind};
 use maud::{Markup, Render, html};
+use strum::IntoEnumIterator;
 
 use super::parts::path;
 use crate::framework::{
@@ -137,7 +138,7 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
         (hidden_field("then", company_path(name)))
         fieldset {
             legend.label { (say_about("wishes-page-follow-which", name)) }
-            @for word in Category::ALL.map(Category::as_str) {
+            @for word in Category::iter().map(Category::as_str) {
                 (Choice::checkbox("category", &format!("follow-{word}"), word)
                     .checked(ticked.iter().any(|one| one == word))
                     .label(buying::category(lang(), word).render()))

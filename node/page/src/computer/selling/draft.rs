@@ -180,6 +180,7 @@ mod tests {
     };
     use allod_messages::{Lang, locale::Locale};
     use serde_json::json;
+    use strum::IntoEnumIterator;
 
     use super::*;
 
@@ -188,7 +189,7 @@ mod tests {
         let night = json!({ "from": "22:00", "to": "06:00", "kwh": "0.120" });
         let (weekend, meter) = (json!({ "days": [6, 7], "kwh": "0.1" }), json!({ "hours": "meter", "kwh": "0.15" }));
         for (rates, is_shown) in [(json!([night]), true), (json!([meter]), true), (json!([night, weekend]), false)] {
-            for locale in Lang::ALL.map(Locale::new) {
+            for locale in Lang::iter().map(Locale::new) {
                 let price =
                     json!({ "currency": "EUR", "once": "1200.500", "kwh": "0.27", "zone": "UTC", "rates": rates });
                 let written = json!({
@@ -216,7 +217,7 @@ mod tests {
 
     #[test]
     fn a_price_has_a_comma_or_a_point_in_either_language() {
-        for locale in Lang::ALL.map(Locale::new) {
+        for locale in Lang::iter().map(Locale::new) {
             assert_eq!(locale.sync_scope(|| ["15,50", "15.50", "15,50 €"].map(amount)), ["15.50"; 3]);
         }
     }

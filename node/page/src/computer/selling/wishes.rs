@@ -9,6 +9,7 @@ use allod_protocol::model::market::Category;
 use axum::response::Response;
 use maud::{Markup, Render, html};
 use serde_json::Value;
+use strum::IntoEnumIterator;
 
 use super::{
     WISHES, category_of,
@@ -58,7 +59,7 @@ fn filters(asked: &FormData) -> Markup {
             .option("", "offers-filter-any")
             .selected(asked.one(name))
     };
-    let categories = Category::ALL.map(|one| (one.as_str(), wording::category(lang(), one.as_str()).render()));
+    let categories = Category::iter().map(|one| (one.as_str(), wording::category(lang(), one.as_str()).render()));
     let sources = ["customers", "markets"].map(|word| (word, say_text(format!("offers-from-{word}")).render()));
     html! {
         form.filters role="search" action=(WISHES) {
