@@ -48,18 +48,6 @@ impl Clone for RecordPage {
     }
 }
 
-/// Sets in every byte the bit that tells an ASCII capital from its small letter. Some other bytes become equal too.
-///
-/// In the shipped program, which is built for size, `make_ascii_lowercase` goes byte by byte. That took a third of a
-/// search's time.
-fn set_case_bits(bytes: &mut [u8]) {
-    const CASE_BIT: u8 = 0x20;
-    const CASE_BITS: u128 = u128::from_ne_bytes([CASE_BIT; 16]);
-    let (blocks, rest) = bytes.as_chunks_mut();
-    blocks.iter_mut().for_each(|block| *block = (u128::from_ne_bytes(*block) | CASE_BITS).to_ne_bytes());
-    rest.iter_mut().for_each(|byte| *byte |= CASE_BIT);
-}
-
 /// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes it.
 #[derive(Clone, Default)]
 pub(super) struct Pages(Vec<Arc<RecordPage>>);
@@ -72,17 +60,15 @@ impl Pages {
 
     /// Visits at least those records whose searched texts contain these folded bytes.
     pub(super) fn scan<'a>(&'a self, folded: &[u8], mut visit: impl FnMut(Record<'a>)) {
-        let mut wanted = Zeroizing::new(folded.to_vec());
-        set_case_bits(&mut wanted);
-        let finder = Finder::new(wanted.as_slice());
+        let finder = Finder::new(folded);
         let longest = self.0.iter().map(|page| page.0.len()).max().unwrap_or_default();
         let mut buffer = Zeroizing::new(vec![0; longest]);
         for page in &self.0 {
-            let caseless = &mut buffer[..page.0.len()];
-            caseless.copy_from_slice(&page.0);
-            set_case_bits(caseless);
+            let lower = &mut buffer[..page.0.len()];
+            lower.copy_from_slice(&page.0);
+            lower.make_ascii_lowercase();
             let (mut records, mut from) = (page.records(), 0);
-            while let Some(hit) = finder.find(&caseless[from..]).map(|at| from + at)
+            while let Some(hit) = finder.find(&lower[from..]).map(|at| from + at)
                 && let Some((start, record)) = records.find(|(start, record)| hit < start + record.bytes().len())
             {
                 visit(record);
