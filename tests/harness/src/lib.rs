@@ -52,7 +52,7 @@ pub fn root() -> &'static Path {
 /// The program that `ALLOD_BIN` names, or else the one that cargo built beside this test.
 ///
 /// # Panics
-/// If that one is missing or older than its sources. Cargo leaves it out unless it builds the integration tests of `node`.
+/// If that one is missing or older than its sources. Cargo builds it only for the integration tests of `node`.
 pub fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {
