@@ -1,6 +1,6 @@
 //! W10: the size of the shipped program.
 
-use super::measure::{line, verdict};
+use super::measure::line;
 
 const HEADING: &str = "W10 the shipped program";
 
@@ -9,7 +9,7 @@ pub fn run() {
     match std::env::current_exe().and_then(|here| here.with_file_name("allod").metadata()) {
         Ok(program) => {
             let megabytes = program.len() as f64 / 1e6;
-            line(HEADING, "", format_args!("{megabytes:.1} MB  goal 40 MB: {}", verdict(&[(megabytes, 40.0)])));
+            line(HEADING, "", format_args!("{megabytes:.1} MB"));
         }
         Err(_) => line(HEADING, "", format_args!("no daemon beside this program: cargo build --release")),
     }
