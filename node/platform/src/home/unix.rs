@@ -89,7 +89,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     use super::*;
-    use crate::home::{Home, HomeError, LOCK_FILE, Pinned, create_directory, open_file};
+    use crate::home::{Home, HomeError, LOCK_FILE, create_directory, open_file};
 
     fn mode(path: &Path) -> u32 {
         fs::metadata(path).unwrap().permissions().mode() & 0o777
@@ -185,7 +185,7 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         std::os::unix::fs::symlink(one, &dir).unwrap();
-        let place = Pinned::of(&dir).unwrap();
+        let place = crate::home::Pinned::of(&dir).unwrap();
         assert!(place.is_kept());
         fs::remove_file(&dir).unwrap();
         std::os::unix::fs::symlink(other, &dir).unwrap();
