@@ -150,7 +150,8 @@ fn a_large_value_arrives_whole() {
 #[test]
 fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut inviting = shop.begins("invite --yes --json --account ana@example.org");
     let invitation = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
     assert_eq!(alice.does(&format!("accept {invitation} --yes"))["account"], "ana@example.org");

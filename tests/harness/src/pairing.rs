@@ -41,7 +41,8 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
 
 /// A person and a shop that are paired; the person has a city, an e-mail address and a street.
 pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     alice.does("set contact/me/city=Paris contact/me/email=alice@example.org 'contact/me/street=3 rue des Lilas'");
     let names = pair(&alice, &shop);
     (alice, shop, names)

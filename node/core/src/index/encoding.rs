@@ -292,7 +292,8 @@ impl<'a> Iterator for Fields<'a> {
         } else {
             take_text(&mut self.rest)?
         };
-        let (of, at) = (*Type::VARIANTS.get(usize::from(flags & TYPE_BITS))?, Timestamp::from_millis(self.at));
+        let of = *Type::VARIANTS.get(usize::from(flags & TYPE_BITS))?;
+        let at = Timestamp::from_millis(self.at);
         Some(Field { name, of, waits: flags & WAITS != 0, at, source: self.source, text, searched })
     }
 }

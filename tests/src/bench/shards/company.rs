@@ -59,7 +59,8 @@ impl Company {
     /// # Panics
     /// If PostgreSQL is not installed.
     pub fn new(daemon: &Path) -> Self {
-        let (postgres, dir) = (Postgres::start(), Dir::new());
+        let postgres = Postgres::start();
+        let dir = Dir::new();
         postgres.sql(SETTINGS);
         postgres.stop();
         postgres.resume();
