@@ -5,12 +5,13 @@
 use std::{env, fs, io, path::Path};
 
 /// The catalogues of features that no screen of a phone names. A test checks that.
-const OF_COMPUTERS: [&str; 26] = [
+const OF_COMPUTERS: [&str; 27] = [
     "buying",
     "buying.page",
     "collect",
     "corrections",
     "customer_record",
+    "demo",
     "gateway",
     "imports",
     "letters",

@@ -36,6 +36,7 @@ impl TestHome {
         });
         Parts {
             page: None,
+            fence: None,
             home: self.dir(),
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
             announce: Vec::new(),

@@ -8,6 +8,7 @@ extern crate allod_app;
 extern crate allod_messages;
 
 pub mod control;
+mod demo;
 #[cfg(test)]
 mod fixtures;
 mod lifecycle;

@@ -8,7 +8,7 @@ use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::
 
 use allod_cli::{
     CliCommand as Feature, asks, assistants, backup, demo, markets,
-    node::{self, DemoAction, RunArgs},
+    node::{self, DemoAction, DemoArgs, RunArgs},
     terminal::{
         Session,
         asking::{self, passphrase_question},
@@ -147,7 +147,7 @@ fn start(typed: Vec<OsString>) -> Done {
     };
     if matches!(
         verb,
-        Feature::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
+        Feature::node(node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_))
             | Feature::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
             | Feature::store(_)
     ) {
@@ -185,13 +185,7 @@ fn start(typed: Vec<OsString>) -> Done {
             threads.shutdown_background();
             outcome
         }
-        Feature::node(node::CliCommand::Demo(args)) => {
-            if let Some(DemoAction::Customer { invitation }) = args.action {
-                return threads()?.block_on(demo::customer::run(&session, invitation));
-            }
-            let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
-            demo::run(afterwards)
-        }
+        Feature::node(node::CliCommand::Demo(args)) => run_demo(&session, args),
         verb => {
             let runtime = runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
             let name = matches.subcommand_name().unwrap_or_default();
@@ -220,6 +214,27 @@ fn start(typed: Vec<OsString>) -> Done {
             outcome
         }
     }
+}
+
+/// Runs `demo`, which never calls the node of the session's home.
+fn run_demo(session: &Session, args: DemoArgs) -> Done {
+    let threads = threads()?;
+    let outcome = match args.action {
+        Some(DemoAction::Customer { invitation }) => threads.block_on(demo::customer::run(session, invitation)),
+        Some(DemoAction::Host) => threads.block_on(crate::demo::host()),
+        None => threads.block_on(async {
+            let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::by_default() };
+            tokio::select! {
+                biased;
+                told = told_to_end() => Err(told),
+                outcome = demo::run(afterwards) => outcome,
+            }
+        }),
+    };
+    // A step that was interrupted, or a file that is being read, is not waited for.
+    sandbox::stop_all();
+    threads.shutdown_background();
+    outcome
 }
 
 /// Returns when a signal ends the command.
@@ -275,6 +290,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         standby: args.standby,
         waits: None,
         page: None,
+        fence: None,
         make_opener: Box::new(allod_daemon::engine::make_opener),
     };
     RunOptions {

@@ -78,6 +78,7 @@ use self::{
     shard::Takeover,
     store::{Storage, start_failure},
 };
+use crate::demo::Fence;
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
@@ -129,8 +130,10 @@ pub struct Parts {
     pub standby: bool,
     /// Tells the person at the terminal that the start waits for the shard's last writer.
     pub waits: Option<Box<dyn FnOnce() + Send + Sync>>,
-    /// The page, if it is already open for a first visit.
+    /// The page, if it is already open for a first visit, or is a demo's.
     pub page: Option<Page>,
+    /// What confines the node, if it is a demo's.
+    pub(crate) fence: Option<Fence>,
     pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
 }
 
@@ -235,7 +238,10 @@ impl Daemon {
                 return Err(failure);
             }
         };
-        let (router, state) = crate::control::router(Arc::clone(&node), page.clone());
+        let (mut router, state) = crate::control::router(Arc::clone(&node), page.clone());
+        if let Some(fence) = parts.fence {
+            router = fence.around(router);
+        }
         let reloads = state.kept();
         let gateway = gateway.map(|listener| {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();

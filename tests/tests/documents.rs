@@ -65,7 +65,7 @@ fn the_index_links_each_page_and_each_link_leads_to_a_file() {
 
 #[test]
 fn shown_output_may_differ_in_ids_and_times_and_leave_things_out() {
-    let printed = "Lent until 2027-01-25 02:45 UTC (g-0tfae9zd).\nShop has it.\nTo take it back: allod revoke";
+    let printed = "Lent until 2027-01-25 02:45 UTC (g-0tfae9zd).\nShop has it.\nTo take it back: allod take-back";
     let ids = compare("Lent until 2026-12-24 07:04 UTC (g-27znhewh).\nTo take it …", printed);
     assert_eq!(ids, Some(BTreeMap::from([("g-27znhewh".to_owned(), "g-0tfae9zd".to_owned())])));
     for wrong in ["Shop has", "Shop lost it.", "Shop has it.\nLent …", "Lent until 2027-01-25 02:45 UTC (a-0tfae9zd)."]
@@ -204,7 +204,7 @@ impl Reader {
         let allod = |home: &str| if home == names[0] { "allod".to_owned() } else { format!("allod --home {home}") };
         let name = |home: &str| home[..1].to_uppercase() + &home[1..];
         for home in names {
-            let who = if home == "shop" { "'Corner Shop' --kind vendor".to_owned() } else { name(home) };
+            let who = if home == "shop" { "'Corner Shop' --kind company".to_owned() } else { name(home) };
             self.run(&format!("{} init --no-passphrase --name {who}", allod(home)), 0, "");
             // With port 0 a node takes a free port, so pages that run side by side do not share one.
             self.start(&format!("{} run --listen /ip4/127.0.0.1/tcp/0", allod(home)), "ready");

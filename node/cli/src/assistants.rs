@@ -31,8 +31,20 @@ commands! {
 }
 
 /// Commands without that prompt: five that need no passphrase, those that ask for a secret themselves, and `mcp`.
-const UNASKED: [&str; 11] =
-    ["status", "stop", "lock", "decline", "revoke", "open", "unlock", "passphrase", "init", "restore", "mcp"];
+const UNASKED: [&str; 12] = [
+    "status",
+    "stop",
+    "lock",
+    "decline",
+    "take-back",
+    "open",
+    "start",
+    "unlock",
+    "passphrase",
+    "init",
+    "restore",
+    "mcp",
+];
 
 #[derive(Subcommand)]
 pub enum Action {

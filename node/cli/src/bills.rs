@@ -31,11 +31,12 @@ use crate::{
 };
 
 commands! {
-    Documents(DocumentsArgs) => documents,
+    #[command(visible_alias = "documents")]
+    Bills(DocumentsArgs) => documents,
         Notes::items::<DocumentJson>()
             .or::<SavedFileJson>("save")
             .or::<AcceptedDocumentsJson>("accept")
-            .example("allod documents --due");
+            .example("allod bills --due");
 }
 
 /// How much of a fingerprint a table shows as the id.

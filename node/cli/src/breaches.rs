@@ -108,5 +108,7 @@ fn show(breach: &BreachJson) -> Done {
 
 /// The command that takes these things back from a peer, under whichever grants it has them.
 pub fn revoke_line(peer: &str, selectors: &[String]) -> String {
-    selectors.iter().fold(format!("allod revoke {}", for_shell(peer)), |line, one| format!("{line} {}", for_shell(one)))
+    selectors
+        .iter()
+        .fold(format!("allod take-back {}", for_shell(peer)), |line, one| format!("{line} {}", for_shell(one)))
 }

@@ -42,14 +42,17 @@ use crate::{
 };
 
 commands! {
-    Grant(GrantArgs) => grant,
+    #[command(visible_alias = "grant")]
+    Lend(GrantArgs) => grant,
         Notes::json::<GrantedJson>()
-            .example("allod grant 'Corner Shop' contact/me/phone --purpose delivery")
+            .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
             .reminding();
-    Grants(GrantsArgs) => grants, Notes::items::<GrantJson>().example("allod grants").reminding();
+    #[command(visible_alias = "grants")]
+    Loans(GrantsArgs) => grants, Notes::items::<GrantJson>().example("allod loans").reminding();
     Used(UsedArgs) => used, Notes::items::<UsedJson>().reminding();
-    Revoke(revoke::RevokeArgs) => revoke::revoke,
-        Notes::json::<RevokedJson>().example("allod revoke 'Corner Shop' contact/me/phone").reminding();
+    #[command(visible_alias = "revoke")]
+    TakeBack(revoke::RevokeArgs) => revoke::revoke,
+        Notes::json::<RevokedJson>().example("allod take-back 'Corner Shop' contact/me/phone").reminding();
     GiveBack(give_back::GiveBackArgs) => give_back::give_back,
         Notes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
     Access(access::AccessArgs) => access::access,

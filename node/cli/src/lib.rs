@@ -5,13 +5,14 @@
 #[macro_use]
 extern crate allod_messages;
 
-/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`.
+/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`. Clap's attributes may
+/// stand before a name.
 macro_rules! commands {
-    ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
+    ($($(#[$attribute:meta])* $verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand)]
         #[allow(clippy::large_enum_variant, reason = "a process parses one command")]
         pub enum CliCommand {
-            $($verb($options),)+
+            $($(#[$attribute])* $verb($options),)+
         }
 
         pub fn notes(verb: &str) -> Option<$crate::terminal::notes::Notes> {

@@ -1,8 +1,12 @@
 //! Creating, running, locking and checking the node itself.
 
 mod open;
+pub(crate) mod start;
 
-use std::{path::PathBuf, time::Duration};
+use std::{
+    path::{Path, PathBuf},
+    time::Duration,
+};
 
 use allod_api::{
     CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus,
@@ -25,6 +29,7 @@ use allod_store::postgres::PostgresStore;
 use clap::{Args, Subcommand, ValueEnum};
 use itertools::Itertools;
 use serde::Serialize;
+use serde_json::Value;
 
 use crate::{
     peers::shown,
@@ -46,6 +51,7 @@ use crate::{
 commands! {
     Init(InitArgs) => init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
     Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
+    Start(start::StartArgs) => start::start, Notes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
     Run(RunArgs) => started_apart,
         Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
     Status(NoArgs) => status, Notes::json::<StatusJson>().reminding();
@@ -54,7 +60,8 @@ commands! {
     Unlock(UnlockArgs) => unlock, Notes::json::<VaultJson>().reminding();
     Service(ActionArgs<ServiceAction>) => service::service,
         Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
-    Demo(DemoArgs) => started_apart, Notes::keys(r#"customer {"home","name","words":[6]}"#);
+    Demo(DemoArgs) => started_apart,
+        Notes::keys(r#"{"steps","pages"?:{"ana","shop"},"homes"?,"next"}; customer: {"home","name","words":[6]}"#);
     Doctor(DoctorArgs) => doctor, Notes::json::<DoctorJson>();
 }
 
@@ -78,14 +85,15 @@ pub struct InitArgs {
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
     Person,
-    Vendor,
+    #[value(alias = "vendor")]
+    Company,
 }
 
 async fn init(session: &Session, args: InitArgs) -> Done {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
     allod_home::init::confirm_free(&session.home)?;
-    let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
+    let kind = if args.kind == Kind::Company { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
         Some(name) => name,
         None => own_name(kind).await?,
@@ -135,10 +143,10 @@ fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words:
         print(numbered.join(" ").trim_end())?;
     }
     say_apart("init-backup")?;
-    if kind == Kind::Vendor {
+    if kind == Kind::Company {
         say_apart("restore-key-init")?;
     }
-    say_apart(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
+    say_apart(if kind == Kind::Company { "init-next-vendor" } else { "init-next" })
 }
 
 #[derive(Args)]
@@ -176,7 +184,12 @@ pub struct DemoArgs {
 
 #[derive(Subcommand)]
 pub enum DemoAction {
-    Customer { invitation: String },
+    Customer {
+        invitation: String,
+    },
+    /// What `demo` starts to run its nodes.
+    #[command(hide = true)]
+    Host,
 }
 
 async fn status(session: &Session, _: NoArgs) -> Done {
@@ -257,18 +270,23 @@ async fn unlock(session: &Session, args: UnlockArgs) -> Done {
         let phrase = asking::phrase(None).await?;
         return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
     }
+    let answer = unlock_with_passphrase(session, args.passphrase_file.as_deref()).await?;
+    json_or_say(&answer, "unlock-done")
+}
+
+/// Unlocks the node with the passphrase from this file or from a prompt, if it needs one. Returns the node's answer.
+async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<Value> {
     // Try without a passphrase first, since the home may not have one.
-    if args.passphrase_file.is_none() {
+    if file.is_none() {
         match session.try_json(Unlock::new()).await {
             Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
-            outcome => return json_or_say(&outcome.explained(session)?, "unlock-done"),
+            outcome => return outcome.explained(session),
         }
     }
-    let source = Source::find(args.passphrase_file.as_deref())?;
+    let source = Source::find(file)?;
     let passphrase = source.read(passphrase_question(session)).await?;
     let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
-    let answer = client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await;
-    json_or_say(&answer.explained(session)?, "unlock-done")
+    client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await.explained(session)
 }
 
 #[derive(Args)]

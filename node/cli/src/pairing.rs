@@ -44,11 +44,30 @@ use crate::{
 };
 
 commands! {
+    Pair(PairArgs) => pair,
+        Notes::keys(r#"{"invitation","expires"} if it invites, then {"peer","words":[6],"emoji":[7],"confirmed"}"#);
     Invite(InviteArgs) => invite,
         Notes::keys(r#"{"invitation","link"?,"expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
     Accept(AcceptArgs) => accept,
         Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
     Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
+}
+
+#[derive(Args)]
+pub struct PairArgs {
+    text: Vec<String>,
+    #[arg(long, value_name = "FILE", conflicts_with = "text")]
+    image: Option<PathBuf>,
+    #[command(flatten)]
+    consent: Consent,
+}
+
+/// Accepts the invitation that is given, or else shows one.
+async fn pair(session: &Session, PairArgs { text, image, consent }: PairArgs) -> Done {
+    if text.is_empty() && image.is_none() {
+        return invite(session, InviteArgs { consent, ..InviteArgs::default() }).await;
+    }
+    accept(session, AcceptArgs { text, image, consent, ..AcceptArgs::default() }).await
 }
 
 #[derive(Args, Default)]

@@ -8,6 +8,7 @@
 pub(crate) mod answers;
 pub(crate) mod arguments;
 pub mod asking;
+pub(crate) mod background;
 pub mod error;
 pub(crate) mod forms;
 

@@ -54,6 +54,8 @@ allod_protocol::refusals! {
     /// `why` is a word of `RouterState`.
     NotForwarded { why: Text } = "node-not-forwarded", Conflict;
     NetworkFailed { why: Text } = "node-network-failed", Failed;
+    /// A demo's node was asked to reach outside the demo.
+    NotInDemo { } = "node-not-in-demo", Declined;
 
     // The vault.
     NoVault { home: Text } = "node-no-vault", Damaged;

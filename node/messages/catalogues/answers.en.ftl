@@ -38,7 +38,7 @@ answers-for-companies = You can ask a customer for these. Their own Allod comput
 answers-leaving = An answer is computed from your own data and isn’t proven. The data itself isn’t sent. Once lent, the answer stays the same for everyone until the end of the month.
 answers-held = The lender’s own Allod computed this answer from data they entered or imported, as of the first of the month they lent it. It isn’t proven.
 answers-asked-once = A computed answer is lent once, so you get this month’s value and no updates.
-answers-own-loan = The computed answers are a separate loan, which isn’t updated. To take it back: allod revoke { $grant }
+answers-own-loan = The computed answers are a separate loan, which isn’t updated. To take it back: allod take-back { $grant }
 
 answers-unproven-label = { $label } (computed, not proven)
 answers-mention = the computed answer “{ $label }”

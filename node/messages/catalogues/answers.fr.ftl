@@ -38,7 +38,7 @@ answers-for-companies = Vous pouvez les demander à un client. C’est son Allod
 answers-leaving = Une réponse est calculée d’après vos propres données, sans preuve. Ces données ne partent pas. Une fois prêtée, la réponse reste la même pour tout le monde jusqu’à la fin du mois.
 answers-held = L’Allod de la personne a calculé cette réponse d’après ce qu’elle a saisi ou importé, au premier du mois où elle l’a prêtée. Personne ne l’a prouvée.
 answers-asked-once = Une réponse calculée se prête une fois : vous la recevrez telle qu’elle est ce mois-ci, sans les changements à venir.
-answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod revoke { $grant }
+answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod take-back { $grant }
 
 answers-unproven-label = { $label } (calculé, sans preuve)
 answers-mention = la réponse calculée « { $label } »

@@ -49,7 +49,7 @@ agent-own-words = These are its own words. Allod can’t check them.
 agent-longer-ask = Lend to { $peer } for more than an hour, until { $until }?
 agent-longer-needs-terminal = To lend to an assistant for more than an hour, you need to confirm at a terminal.
     .try = the same command with --until 1h
-agent-lent = { $peer } can read this until { $until }. To end it sooner: allod revoke { $quoted }
+agent-lent = { $peer } can read this until { $until }. To end it sooner: allod take-back { $quoted }
 agent-revoke-ask = Take back everything you’re lending to { $peer }?
 agent-status = An assistant is connected, so most commands ask for your passphrase.
 

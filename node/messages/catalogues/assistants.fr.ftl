@@ -49,7 +49,7 @@ agent-own-words = Ce sont ses propres mots. Allod ne peut pas les vérifier.
 agent-longer-ask = Prêter à { $peer } pour plus d’une heure (fin : { $until }) ?
 agent-longer-needs-terminal = Pour prêter à un assistant pendant plus d’une heure, il faut confirmer dans un terminal.
     .try = la même commande avec --until 1h
-agent-lent = { $peer } peut maintenant lire (fin : { $until }). Pour arrêter plus tôt : allod revoke { $quoted }
+agent-lent = { $peer } peut maintenant lire (fin : { $until }). Pour arrêter plus tôt : allod take-back { $quoted }
 agent-revoke-ask = Reprendre tout ce que vous prêtez à { $peer } ?
 agent-status = Un assistant est connecté : la plupart des commandes demandent votre phrase de passe.
 

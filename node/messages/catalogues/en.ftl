@@ -143,8 +143,8 @@ node-outcome-unknown = { $cause ->
    *[other] Allod couldn’t write to the disk and is stopping.
     } It doesn’t know whether this change was saved.
     .try = { $cause ->
-        [shard] on the machine now serving the shard, check whether the change was saved (allod grants, allod log)
-       *[other] allod doctor; then start Allod again and check whether the change was saved (allod grants, allod log)
+        [shard] on the machine now serving the shard, check whether the change was saved (allod loans, allod log)
+       *[other] allod doctor; then start Allod again and check whether the change was saved (allod loans, allod log)
      }
 node-no-room-to-start = Allod can’t start because the disk is full.
     .try = stop any program that keeps filling the disk, free up some space, then allod run
@@ -193,7 +193,7 @@ node-internal = Allod had an internal problem: { $what }.
 ## What the command line itself refuses.
 
 cli-not-running = Allod isn’t running for { $home }.
-    .try = allod run
+    .try = allod start
 cli-no-node-here = Allod isn’t set up in { $home } yet.
     .try = allod init
 cli-not-yours = The data in { $home } belongs to another user.
@@ -434,7 +434,6 @@ help-heading-usage = Usage:
 help-heading-commands = Commands
 help-heading-options = Options
 help-heading-arguments = Arguments
-help-group-common = Common commands
 help-group-start = Start and stop
 help-group-data = Manage your data
 help-group-files = Import and export
@@ -448,7 +447,7 @@ help-group-tools = Assistants and your shell
 help-group-company = For companies
 help-value-command = COMMAND
 help-other-commands = To list all commands, including those for companies: allod help all
-help-first-steps = To get started, run allod open, which shows Allod in your browser. Without a browser, run allod init and allod run, then allod me and allod invite in another window. For a quick tour: allod demo
+help-first-steps = To try Allod, run allod demo. To use it in your browser, run allod open. In a terminal, begin with allod init, allod start and allod pair.
 help-json = With --json: { $keys }
     A key marked ? may be missing or null. Human-readable text may change between versions. The JSON doesn’t: keys are only ever added.
 help-exit-codes = Exit codes: 0 done (or waiting for someone who is offline), 1 failed, 2 incorrect usage, 3 Allod isn’t running, 4 not found, 5 refused, 6 locked or wrong passphrase, 7 damaged data or mismatched histories, 8 no response, 130 Ctrl-C. Unknown codes mean failure.

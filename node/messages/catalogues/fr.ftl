@@ -144,8 +144,8 @@ node-outcome-unknown = { $cause ->
    *[other] Allod n’a pas pu écrire sur le disque et s’arrête.
     } Il ne sait pas si ce changement a été enregistré.
     .try = { $cause ->
-        [shard] sur la machine qui sert désormais la partition, regarder si le changement est là (allod grants, allod log)
-       *[other] allod doctor ; puis relancer Allod, et regarder si le changement est là (allod grants, allod log)
+        [shard] sur la machine qui sert désormais la partition, regarder si le changement est là (allod loans, allod log)
+       *[other] allod doctor ; puis relancer Allod, et regarder si le changement est là (allod loans, allod log)
      }
 node-no-room-to-start = Allod ne peut pas démarrer, car le disque est plein.
     .try = arrêter tout programme qui remplit le disque, libérer de la place, puis allod run
@@ -194,7 +194,7 @@ node-internal = Allod a rencontré un problème interne : { $what }.
 ## Refus de la ligne de commande elle-même.
 
 cli-not-running = Allod n’est pas en marche pour { $home }.
-    .try = allod run
+    .try = allod start
 cli-no-node-here = Allod n’a pas encore de données dans { $home }.
     .try = allod init
 cli-not-yours = Les données dans { $home } appartiennent à un autre utilisateur.
@@ -435,7 +435,6 @@ help-heading-usage = Utilisation :
 help-heading-commands = Commandes
 help-heading-options = Options
 help-heading-arguments = Arguments
-help-group-common = Commandes courantes
 help-group-start = Démarrer et arrêter
 help-group-data = Gérer vos données
 help-group-files = Importer et exporter
@@ -449,7 +448,7 @@ help-group-tools = Assistants et shell
 help-group-company = Pour les entreprises
 help-value-command = COMMANDE
 help-other-commands = Pour voir toutes les commandes, dont celles des entreprises : allod help all
-help-first-steps = Pour commencer : allod open montre Allod dans votre navigateur. Sans navigateur : allod init, puis allod run ; ensuite, dans une autre fenêtre, allod me et allod invite. Pour tout voir d’un coup : allod demo
+help-first-steps = Pour essayer Allod : allod demo. Pour l’utiliser dans votre navigateur : allod open. Dans un terminal, commencez par allod init, allod start et allod pair.
 help-json = Avec --json : { $keys }
     Une clé suivie d’un point d’interrogation peut manquer ou valoir null. Les textes peuvent changer d’une version à l’autre ; le JSON ne fait que gagner des clés.
 help-exit-codes = Codes de sortie : 0 fait (ou en attente d’un destinataire hors ligne), 1 échec, 2 mauvais usage, 3 Allod est arrêté, 4 introuvable, 5 refusé, 6 verrouillé ou mauvaise phrase de passe, 7 données endommagées ou historiques divergents, 8 pas de réponse, 130 Ctrl-C. Un code inconnu est un échec.

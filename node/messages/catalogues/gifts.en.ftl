@@ -34,7 +34,7 @@ gifts-accepted = Records of kind { $kind } from { $peer } now count as yours. { 
        *[other] There are { $count } records so far.
     }
 gifts-refused = Records of kind { $kind } from { $peer } don’t count as yours.
-gifts-to-remove = What you’ve already received is kept separate. To remove it, find its id with allod grants --held { $name }, then: allod give-back ID --remove
+gifts-to-remove = What you’ve already received is kept separate. To remove it, find its id with allod loans --held { $name }, then: allod give-back ID --remove
 gifts-not-exported = Gifts you haven’t accepted were left out. This affects { $count ->
         [one] one record
        *[other] { $count } records

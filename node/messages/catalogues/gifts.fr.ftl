@@ -34,7 +34,7 @@ gifts-accepted = Les fiches { $kind } que vous donne { $peer } comptent désorma
        *[other] Il y en a { $count } pour l’instant.
     }
 gifts-refused = Les fiches { $kind } que vous donne { $peer } ne sont pas prises en compte.
-gifts-to-remove = Ce qui est arrivé reste à part. Pour le retirer, cherchez son identifiant avec allod grants --held { $name }, puis : allod give-back ID --remove
+gifts-to-remove = Ce qui est arrivé reste à part. Pour le retirer, cherchez son identifiant avec allod loans --held { $name }, puis : allod give-back ID --remove
 gifts-not-exported = Ce qu’on vous a donné et que vous n’avez pas accepté n’est pas exporté ({ $count ->
         [one] une fiche
        *[other] { $count } fiches

@@ -1,7 +1,7 @@
 ## Errors.
 
 no-such-grant = There’s no loan with the id { $id }.
-    .try = allod grants
+    .try = allod loans
 no-grant = { $peer } isn’t lending you { $path }.
     .try = allod ask { $peer } { $path } --purpose PURPOSE
 nothing-lent = { $has-selector ->
@@ -10,7 +10,7 @@ nothing-lent = { $has-selector ->
  }
     .try = allod access { $peer }
 taken-back = { $peer } took back { $path } on { $at }.
-    .try = allod grants --held { $peer }
+    .try = allod loans --held { $peer }
 several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you’re reading it for.
     .try = allod get { $path } --from { $peer } --purpose PURPOSE
 other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
@@ -28,7 +28,7 @@ reserved-kind = Allod uses "{ $kind }" for your private records. They can’t be
 only-for-by-name = A detail that is filled in for one company can’t be asked for or lent by the name of its record.
     .try = name it only_for/*/{ $name }
 own-grant = { $id } came from you, so you can’t give it back.
-    .try = allod revoke { $id }
+    .try = allod take-back { $id }
 no-grant-of-record = { $peer } isn’t lending you anything from { $record }.
     .try = allod list --from { $peer }
 grant-is-over = Loan { $id } is no longer active: { $state ->
@@ -37,7 +37,7 @@ grant-is-over = Loan { $id } is no longer active: { $state ->
     [expired] it ended as agreed
    *[other] it ended
  }.
-    .try = allod grants show { $id }
+    .try = allod loans show { $id }
 grant-expired = { $peer } lent you { $path } until { $at }. That loan has ended.
     .try = allod ask { $peer } { $path } --purpose PURPOSE, if you still need it
 clocks-differ = You can’t read your copy because your clock and the one at { $peer } are { $minutes } minutes apart.
@@ -65,9 +65,9 @@ bad-selection = You can lend or ask for between 1 and { $most } details at a tim
 lent-not-heard = You haven’t heard from { $peer } since your data was restored. It may have taken this back in the meantime.
     .try = again when { $peer } is online (allod peers)
 cli-revoke-selectors-of-peer = { $grant } refers to a whole loan. To take back part of it, give the name of whoever has it.
-    .try = allod revoke NAME PATH
+    .try = allod take-back NAME PATH
 cli-revoke-needs-peer = Say who you want to take { $path } back from.
-    .try = allod grants --given, then allod revoke NAME { $path }
+    .try = allod loans --given, then allod take-back NAME { $path }
 
 ## Output.
 
@@ -84,14 +84,14 @@ leaving-mode-reference = { $peer } doesn’t keep a copy and asks this computer 
 grant-ask = Lend this to { $peer }?
 grant-done = Lent to { $peer } until you take it back: { $selectors } ({ $grant }).
 grant-done-until = Lent to { $peer } until { $until }: { $selectors } ({ $grant }).
-grant-take-back = To take it back: allod revoke { $grant }
+grant-take-back = To take it back: allod take-back { $grant }
 leaving-mode-give = { $peer } keeps these permanently and gets later changes too. You can stop the changes, but you can’t take anything back.
 gift-no-end = until: you stop it
 gift-ask = Give this to { $peer } permanently?
 gift-done = Given to { $peer } to keep: { $selectors } ({ $grant }).
-gift-needs-yes = It only counts once { $peer } has accepted it. To see whether it’s been refused: allod grants show { $grant }
+gift-needs-yes = It only counts once { $peer } has accepted it. To see whether it’s been refused: allod loans show { $grant }
 gift-not-taken = { $peer } doesn’t accept gifts of this kind from you. It refused this one and didn’t keep any of it. Give it again once it has agreed to accept them.
-gift-stop = To stop later changes: allod revoke { $grant }
+gift-stop = To stop later changes: allod take-back { $grant }
 gift-stopped = { $peer } won’t get any more updates to { $things }, but keeps what it has already received.
 gift-refused = You no longer get { $things } from { $peer }.
 gift-stays = What you’ve already received is still yours. To remove that too: allod give-back { $grant } --remove
@@ -115,7 +115,7 @@ revoke-ask = Take all of this back from { $peer }?
 revoke-done = { $peer } no longer gets { $things }.
 revoke-done-undelivered = { $peer } won’t get { $things }. Nothing had been sent yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
-    .try = allod revoke { $grant }
+    .try = allod take-back { $grant }
 revoke-heard = { $peer } has been told. It hasn’t yet said it has removed its copy.
 revoke-purge-confirmed = { $peer } has been told, and says it has removed its copy.
 revoke-away = { $peer } is offline. { $has-until ->
@@ -248,17 +248,17 @@ log-used = used { $selectors } ({ $count } { $count ->
 
 ## Help.
 
-help-grant = Lends details to a company or a person, after showing them to you
-help-grant-lease = How long they can read their copy while you are offline [default: 7d]
-help-grants = Lists what you lend and what is lent to you
-help-grants-given = Only what you lend
-help-grants-held = Only what is lent to you
-help-grants-show = Shows one loan, its history and how it was used
+help-lend = Lends details to a company or a person, after showing them to you
+help-lend-lease = How long they can read their copy while you are offline [default: 7d]
+help-loans = Lists what you lend and what is lent to you
+help-loans-given = Only what you lend
+help-loans-held = Only what is lent to you
+help-loans-show = Shows one loan, its history and how it was used
 help-used = Shows what others say they’ve used
-help-revoke = Takes back one loan, individual details or everything someone has
-help-revoke-target = The id of a loan, or the name of whoever has it
-help-revoke-more = Once the command finishes, they won’t get anything new, even after a power cut. They may remember what they’ve already read.
-help-grant-mode = follow (later versions too), once (this version), reference (fetched each time it’s read), give (from a company, to keep) [default: follow]
+help-take-back = Takes back one loan, individual details or everything someone has
+help-take-back-target = The id of a loan, or the name of whoever has it
+help-take-back-more = Once the command finishes, they won’t get anything new, even after a power cut. They may remember what they’ve already read.
+help-lend-mode = follow (later versions too), once (this version), reference (fetched each time it’s read), give (from a company, to keep) [default: follow]
 help-give-back = Gives back what you were lent, or refuses a gift from a company
 help-give-back-remove = Also remove the values that were given, except those you changed
 help-access = Shows who has a detail, or what you and someone else lend each other

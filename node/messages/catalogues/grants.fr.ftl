@@ -1,7 +1,7 @@
 ## Erreurs.
 
 no-such-grant = Aucun prêt n’a l’identifiant { $id }.
-    .try = allod grants
+    .try = allod loans
 no-grant = { $peer } ne vous prête pas { $path }.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ
 nothing-lent = { $has-selector ->
@@ -10,7 +10,7 @@ nothing-lent = { $has-selector ->
  }
     .try = allod access { $peer }
 taken-back = { $peer } a repris { $path } le { $at }.
-    .try = allod grants --held { $peer }
+    .try = allod loans --held { $peer }
 several-purposes = { $peer } vous prête { $path } pour plusieurs finalités : { $purposes }. Précisez celle de votre lecture.
     .try = allod get { $path } --from { $peer } --purpose FINALITÉ
 other-purpose = { $peer } vous prête { $path } pour { $purposes }, pas pour { $purpose }.
@@ -28,7 +28,7 @@ reserved-kind = Allod range vos fiches privées sous « { $kind } ». On ne pe
 only-for-by-name = Une information remplie pour une seule entreprise ne se demande ni ne se prête par le nom de sa fiche.
     .try = nommez-la only_for/*/{ $name }
 own-grant = { $id } vient de vous : vous ne pouvez pas le rendre.
-    .try = allod revoke { $id }
+    .try = allod take-back { $id }
 no-grant-of-record = { $peer } ne vous prête rien dans { $record }.
     .try = allod list --from { $peer }
 grant-is-over = Le prêt { $id } est terminé : { $state ->
@@ -37,7 +37,7 @@ grant-is-over = Le prêt { $id } est terminé : { $state ->
     [expired] il a pris fin comme convenu
    *[other] il a pris fin
  }.
-    .try = allod grants show { $id }
+    .try = allod loans show { $id }
 grant-expired = { $peer } vous prêtait { $path } jusqu’au { $at }. Ce prêt est terminé.
     .try = allod ask { $peer } { $path } --purpose FINALITÉ, si vous en avez encore besoin
 clocks-differ = Vous ne pouvez pas lire votre copie, car votre horloge a { $minutes } minutes d’écart avec celle qu’utilise { $peer }.
@@ -65,9 +65,9 @@ bad-selection = Vous pouvez prêter ou demander de 1 à { $most } informations �
 lent-not-heard = { $peer } n’a pas donné de nouvelles depuis la restauration de vos données. Ce prêt a pu être repris entre-temps.
     .try = de nouveau quand { $peer } sera en ligne (allod peers)
 cli-revoke-selectors-of-peer = { $grant } désigne un prêt entier. Pour n’en reprendre qu’une partie, indiquez qui l’a.
-    .try = allod revoke NOM CHEMIN
+    .try = allod take-back NOM CHEMIN
 cli-revoke-needs-peer = Indiquez à qui vous voulez reprendre { $path }.
-    .try = allod grants --given, puis allod revoke NOM { $path }
+    .try = allod loans --given, puis allod take-back NOM { $path }
 
 ## Affichage.
 
@@ -84,14 +84,14 @@ leaving-mode-reference = { $peer } n’en garde pas de copie et interroge cet or
 grant-ask = Prêter ceci à { $peer } ?
 grant-done = Prêté à { $peer } jusqu’à ce que vous le repreniez : { $selectors } ({ $grant }).
 grant-done-until = Prêté à { $peer } jusqu’au { $until } : { $selectors } ({ $grant }).
-grant-take-back = Pour le reprendre : allod revoke { $grant }
+grant-take-back = Pour le reprendre : allod take-back { $grant }
 leaving-mode-give = { $peer } les garde pour de bon et reçoit aussi les changements. Vous pourrez arrêter les mises à jour, mais vous ne pourrez rien reprendre.
 gift-no-end = jusqu’à ce que vous l’arrêtiez
 gift-ask = Donner ceci à { $peer } pour de bon ?
 gift-done = Donné à { $peer } pour de bon : { $selectors } ({ $grant }).
-gift-needs-yes = Cela ne comptera chez { $peer } qu’après son accord. Pour voir si c’est refusé : allod grants show { $grant }
+gift-needs-yes = Cela ne comptera chez { $peer } qu’après son accord. Pour voir si c’est refusé : allod loans show { $grant }
 gift-not-taken = { $peer } ne prend pas ces informations de votre part : tout a été refusé, rien n’a été gardé. Redonnez-les après son accord.
-gift-stop = Pour arrêter les mises à jour : allod revoke { $grant }
+gift-stop = Pour arrêter les mises à jour : allod take-back { $grant }
 gift-stopped = { $peer } ne reçoit plus de mises à jour pour { $things }, et garde ce qui est arrivé.
 gift-refused = Vous ne recevez plus ce que vous donnait { $peer } : { $things }.
 gift-stays = Ce qui est arrivé reste à vous. Pour le retirer aussi : allod give-back { $grant } --remove
@@ -115,7 +115,7 @@ revoke-ask = Reprendre tout ceci à { $peer } ?
 revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : rien n’était encore parti.
 revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
-    .try = allod revoke { $grant }
+    .try = allod take-back { $grant }
 revoke-heard = { $peer } est au courant, mais n’a pas encore dit avoir supprimé sa copie.
 revoke-purge-confirmed = { $peer } est au courant et dit avoir supprimé sa copie.
 revoke-away = { $peer } est hors ligne{ $has-until ->
@@ -237,17 +237,17 @@ log-used = a utilisé { $selectors } ({ $count } fois)
 
 ## Aide.
 
-help-grant = Prête des informations à une entreprise ou à une personne, après les avoir affichées
-help-grant-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 7d]
-help-grants = Liste ce que vous prêtez et ce qu’on vous prête
-help-grants-given = Seulement ce que vous prêtez
-help-grants-held = Seulement ce qu’on vous prête
-help-grants-show = Affiche un prêt, son historique et ses utilisations
+help-lend = Prête des informations à une entreprise ou à une personne, après les avoir affichées
+help-lend-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 7d]
+help-loans = Liste ce que vous prêtez et ce qu’on vous prête
+help-loans-given = Seulement ce que vous prêtez
+help-loans-held = Seulement ce qu’on vous prête
+help-loans-show = Affiche un prêt, son historique et ses utilisations
 help-used = Affiche ce que les autres disent avoir utilisé
-help-revoke = Reprend un prêt, certaines informations, ou tout ce que quelqu’un a de vous
-help-revoke-target = L’identifiant d’un prêt, ou le nom de son destinataire
-help-revoke-more = Dès la fin de la commande, plus rien n’est envoyé, même après une coupure de courant. Le destinataire peut se souvenir de ce qu’il a déjà lu.
-help-grant-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [par défaut : follow]
+help-take-back = Reprend un prêt, certaines informations, ou tout ce que quelqu’un a de vous
+help-take-back-target = L’identifiant d’un prêt, ou le nom de son destinataire
+help-take-back-more = Dès la fin de la commande, plus rien n’est envoyé, même après une coupure de courant. Le destinataire peut se souvenir de ce qu’il a déjà lu.
+help-lend-mode = follow (versions suivantes aussi), once (cette version), reference (chaque lecture interroge), give (d’une entreprise, pour de bon) [par défaut : follow]
 help-give-back = Rend ce qu’on vous a prêté, ou refuse ce qu’une entreprise vous donne
 help-give-back-remove = Retirer aussi les valeurs données, sauf celles que vous avez modifiées
 help-access = Montre qui a une information, ou les prêts entre vous et quelqu’un

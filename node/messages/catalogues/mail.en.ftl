@@ -12,8 +12,8 @@ reading-companies = { $companies ->
    *[other] { $companies } new companies in your list: allod companies
  }
 reading-documents = { $documents ->
-    [one] One document arrived: allod documents
-   *[other] { $documents } documents arrived: allod documents
+    [one] One document arrived: allod bills
+   *[other] { $documents } documents arrived: allod bills
  }
 reading-replies = { $replies ->
     [one] One reply to your letters arrived: allod rights

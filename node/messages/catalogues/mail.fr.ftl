@@ -12,8 +12,8 @@ reading-companies = { $companies ->
    *[other] { $companies } nouvelles entreprises dans votre liste : allod companies
  }
 reading-documents = { $documents ->
-    [one] Un document est arrivé : allod documents
-   *[other] { $documents } documents sont arrivés : allod documents
+    [one] Un document est arrivé : allod bills
+   *[other] { $documents } documents sont arrivés : allod bills
  }
 reading-replies = { $replies ->
     [one] Une réponse à vos lettres est arrivée : allod rights

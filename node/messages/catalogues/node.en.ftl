@@ -21,12 +21,12 @@ init-phrase = These 24 words unlock your data if you forget the passphrase. Writ
 init-phrase-alone = You need these 24 words to open a backup of your data. Write them down on paper. They won’t be shown again.
 init-backup = The words alone can’t restore your data. If you lose this computer, you’ll also need a backup. Once Allod is running, choose a folder on another disk: allod backups set FOLDER
 init-next = What to do next:
-    {"  "}allod run       starts Allod. Leave that window open and use another for the next steps.
+    {"  "}allod start     starts Allod in the background.
     {"  "}allod me        saves your name, address and phone number, ready to lend.
-    {"  "}allod invite    connects you with a company.
+    {"  "}allod pair      connects you with a company.
 init-next-vendor = What to do next:
-    {"  "}allod run       starts Allod. Leave that window open and use another for the next steps.
-    {"  "}allod invite    connects you with a customer.
+    {"  "}allod start     starts Allod in the background.
+    {"  "}allod pair      connects you with a customer.
 init-ask-name = { $kind ->
     [vendor] What is your company called? Customers will see this name:
    *[person] What is your name? Companies you connect with will see it:
@@ -38,6 +38,8 @@ run-locked = Allod is locked. No one can reach you until you unlock it: allod un
 run-stands-by = This Allod is on standby. It will take over if the one serving its shard stops or fails.
 run-awaits-writer = This shard wasn’t released. Allod will wait up to 10 seconds in case another Allod is still serving it.
 run-stays = Leave this window open to keep Allod running. To start it with your computer: allod service install
+start-done = Allod is running in the background. To stop it: { $stop }
+start-already = Allod is already running. To stop it: { $stop }
 service-installed = Allod starts when you log in.
 service-needs-desktop = systemd isn’t available for your account, so Allod only starts when you log in to a desktop.
 service-absent = Allod doesn’t start automatically.
@@ -208,39 +210,18 @@ doctor-gap-connects = If a malicious file takes over the process that reads it, 
 doctor-gap-starts = If a malicious file takes over the process that reads it, this system lets it start programs.
 doctor-gap-grows = This system doesn’t limit the memory of the process that reads files. Allod monitors that process and stops it if it uses too much.
 doctor-gap-memory = This system lets programs you run access your keys while Allod is unlocked.
-demo-start = Allod is set up and running for { $name }, in { $home }.
-demo-runs = It’s running as process { $process }.
-demo-import = Ana imports a contact file: { $file }.
-demo-imported = { $record } is saved. The city is { $city }.
-demo-pair = Ana shows an invitation as a QR code. The shop scans it, and they compare six words.
-demo-words = Both screens show: { $words }
-demo-refused = { $name } tries and is refused: { $what }
-demo-ask = The shop asks for her city and email address, and optionally her phone number, to deliver goods.
-demo-lend = Ana lends two of the three.
-demo-reads = { $name } reads { $path }: { $value }
-demo-change = Ana changes her city, and the shop’s copy is updated.
-demo-revoke = Ana takes both details back, then changes her city again.
-demo-purged = { $name } says it has removed its copy.
-demo-limits = The shop can no longer read anything newer. It may remember what it has already read. No program can take that back.
-demo-log = This is the history that { $name } keeps. It is complete and signed.
-demo-wish = Ana is moving house. She also connects with a removal firm, and sends both companies a quote request with her terms.
-demo-compare = Both reply. Ana compares the offers on her own computer.
-demo-offer = { $from } offers { $price } and asks for her name.
-demo-choose = Ana chooses the cheaper one. She lends her name to that company only.
-demo-done = { $steps } steps, each checked, in { $seconds } s.
-demo-kept = Allod is still running for all three. To continue on your own:
-demo-kept-page = Ana’s page (the link works once, within a minute): { $link }
-demo-kept-node = allod --home { SHELL($home) } status
-demo-failed = The demo stopped at "{ $step }": { $why }
-    .try = allod demo --keep, then read the files in each log folder
 
 ## Help.
 
 help-init = Sets up Allod and shows your 24 words
 help-init-name = Your name, as others will see it
-help-init-kind = person, or vendor for a company [default: person]
+help-init-kind = person or company [default: person]
 help-init-no-passphrase = Don’t use a passphrase: anyone who can read the folder can read your data
 help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
+help-start = Starts Allod in the background, and returns when it’s ready
+help-start-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
+help-start-locked = Start locked and wait for allod unlock
+help-start-more = Allod asks for your passphrase if you have one. Without a terminal, give --passphrase-file or --locked, or it exits with 6. Its log is log/node.log in the folder that holds your data.
 help-run = Runs Allod in this window until you press Ctrl-C
 help-run-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
 help-run-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
@@ -258,8 +239,6 @@ help-stop = Stops Allod
 help-lock = Locks Allod and wipes your keys from memory
 help-unlock = Unlocks Allod
 help-unlock-from-phrase = Use your 24 words, typed or on stdin
-help-demo = Shows how lending works, with a made-up person and shop
-help-demo-keep = Leave both running afterwards
 help-doctor = Checks for problems and suggests how to fix them
 help-doctor-strict = Exit code 1 if something needs attention
 help-doctor-more = The exit code is 7 if your data is damaged, or if someone’s history differs from yours.

@@ -21,12 +21,12 @@ init-phrase = Ces 24 mots ouvrent vos données si vous oubliez la phrase de pass
 init-phrase-alone = Il vous faudra ces 24 mots pour ouvrir une sauvegarde de vos données. Écrivez-les sur papier : ils ne seront plus montrés.
 init-backup = Ces mots seuls ne restaurent rien : si cet ordinateur est perdu, il vous faudra aussi une sauvegarde. Une fois Allod démarré, choisissez un dossier sur un autre disque : allod backups set DOSSIER
 init-next = Et maintenant :
-    {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
+    {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
-    {"  "}allod invite    vous relie à une entreprise.
+    {"  "}allod pair      vous relie à une entreprise.
 init-next-vendor = Et maintenant :
-    {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
-    {"  "}allod invite    vous relie à un client.
+    {"  "}allod start     démarre Allod en arrière-plan.
+    {"  "}allod pair      vous relie à un client.
 init-ask-name = { $kind ->
     [vendor] Comment s’appelle votre entreprise ? Vos clients verront ce nom :
    *[person] Comment vous appelez-vous ? Les entreprises auxquelles vous vous reliez verront ce nom :
@@ -38,6 +38,8 @@ run-locked = Allod est verrouillé. Personne ne peut vous joindre tant que vous 
 run-stands-by = Cet Allod est en réserve. Il prend le relais quand celui qui sert sa partition s’arrête ou tombe en panne.
 run-awaits-writer = Cette partition n’a pas été rendue. Allod attend jusqu’à dix secondes, au cas où un autre Allod la servirait encore.
 run-stays = Laissez cette fenêtre ouverte : Allod tourne tant qu’elle l’est. Pour le démarrer avec votre ordinateur : allod service install
+start-done = Allod tourne en arrière-plan. Pour l’arrêter : { $stop }
+start-already = Allod est déjà en marche. Pour l’arrêter : { $stop }
 service-installed = Allod démarre à l’ouverture de votre session.
 service-needs-desktop = systemd n’est pas disponible pour votre compte : Allod ne démarre qu’à l’ouverture d’une session de bureau.
 service-absent = Allod ne démarre pas automatiquement.
@@ -208,39 +210,18 @@ doctor-gap-connects = Si un fichier malveillant prend le contrôle du processus 
 doctor-gap-starts = Si un fichier malveillant prend le contrôle du processus qui le lit, ce système le laisse lancer des programmes.
 doctor-gap-grows = Ce système ne limite pas la mémoire du processus qui lit les fichiers. Allod surveille ce processus, et l’arrête s’il en prend trop.
 doctor-gap-memory = Ce système laisse un programme que vous lancez atteindre vos clés tant qu’Allod est déverrouillé.
-demo-start = Allod est installé et démarré pour { $name }, dans { $home }.
-demo-runs = Il tourne : processus { $process }.
-demo-import = Ana importe un fichier de contact : { $file }.
-demo-imported = { $record } est enregistré. La ville est { $city }.
-demo-pair = Ana montre une invitation sous forme de code QR ; la boutique le scanne, et tous deux comparent six mots.
-demo-words = Les deux écrans montrent : { $words }
-demo-refused = { $name } essaie, et c’est refusé : { $what }
-demo-ask = La boutique demande la ville et l’e-mail, et si possible le téléphone, pour livrer.
-demo-lend = Ana prête deux des trois informations.
-demo-reads = { $name } lit { $path } : { $value }
-demo-change = Ana change la ville ; la copie de la boutique suit.
-demo-revoke = Ana reprend les deux informations, puis change encore la ville.
-demo-purged = { $name } dit avoir supprimé sa copie.
-demo-limits = La boutique ne peut plus rien lire de nouveau. Elle peut se souvenir de ce qu’elle a déjà lu : aucun programme n’y peut rien.
-demo-log = Voici l’historique que garde { $name }. Il est complet et signé.
-demo-wish = Ana déménage. Elle se relie aussi à un déménageur, et envoie une demande de devis aux deux entreprises, à ses conditions.
-demo-compare = Toutes deux répondent. Ana compare les offres sur son propre ordinateur.
-demo-offer = { $from } propose { $price }, et demande son nom.
-demo-choose = Ana choisit la moins chère. Elle ne prête son nom qu’à cette entreprise.
-demo-done = { $steps } étapes, chacune vérifiée, en { $seconds } s.
-demo-kept = Allod reste en marche pour tous les trois. Pour continuer vous-même :
-demo-kept-page = La page d’Ana (lien valable une fois, pendant une minute) : { $link }
-demo-kept-node = allod --home { SHELL($home) } status
-demo-failed = La démonstration s’est arrêtée à « { $step } » : { $why }
-    .try = allod demo --keep, puis lire les fichiers des dossiers log
 
 ## Aide.
 
 help-init = Prépare Allod et affiche vos 24 mots
 help-init-name = Votre nom, tel que les autres le verront
-help-init-kind = person, ou vendor pour une entreprise [par défaut : person]
+help-init-kind = person (une personne) ou company (une entreprise) [par défaut : person]
 help-init-no-passphrase = Se passer de phrase de passe : l’accès au dossier suffira pour lire vos données
 help-init-more = Allod demande une phrase de passe. Sans terminal, indiquez --passphrase-file ou --no-passphrase (sinon, code 6). Vos 24 mots ne s’affichent qu’une fois.
+help-start = Démarre Allod en arrière-plan, et rend la main quand il est prêt
+help-start-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
+help-start-locked = Démarrer verrouillé, et attendre allod unlock
+help-start-more = Allod demande votre phrase de passe si vous en avez une. Sans terminal, indiquez --passphrase-file ou --locked (sinon, code 6). Son journal est log/node.log, dans le dossier de vos données.
 help-run = Lance Allod dans cette fenêtre, jusqu’à Ctrl-C
 help-run-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
 help-run-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
@@ -258,8 +239,6 @@ help-stop = Arrête Allod
 help-lock = Verrouille Allod et retire vos clés de la mémoire
 help-unlock = Déverrouille Allod
 help-unlock-from-phrase = Utiliser vos 24 mots, au clavier ou sur l’entrée standard
-help-demo = Montre un prêt entre une personne et une boutique fictives
-help-demo-keep = Laisser les deux en marche à la fin
 help-doctor = Cherche les problèmes et dit comment les régler
 help-doctor-strict = Code de sortie 1 si quelque chose demande attention
 help-doctor-more = Le code de sortie est 7 si vos données sont abîmées, ou si l’historique d’une relation diffère du vôtre.

@@ -18,6 +18,7 @@ page-never = never
 page-from = from { $peer }
 
 page-skip = Skip to main content
+page-demo = <b>This is a demo.</b> When it ends, Allod deletes anything you’ve added.
 page-home = Allod, today
 page-places = Sections
 page-place-today = Today

@@ -18,6 +18,7 @@ page-never = jamais
 page-from = à { $peer }
 
 page-skip = Aller au contenu
+page-demo = <b>Ceci est une démonstration.</b> À la fin, Allod supprime tout ce que vous avez ajouté.
 page-home = Allod, aujourd’hui
 page-places = Rubriques
 page-place-today = Aujourd’hui

@@ -93,7 +93,7 @@ pairing-with = You’re connecting with { $peer }.
 pairing-ask = Does the other screen show the same words?
 pairing-waiting = Waiting for the other person to confirm…
 pairing-done = You’re connected with { $peer }.
-pairing-next = You haven’t lent anything yet. To lend something: allod grant { SHELL($peer) } contact/me/city --purpose delivery
+pairing-next = You haven’t lent anything yet. To lend something: allod lend { SHELL($peer) } contact/me/city --purpose delivery
     To ask for something: allod ask { SHELL($peer) } contact/me/city --purpose delivery
 pairing-others = { $count ->
     [one] Someone else tried this invitation once.
@@ -121,6 +121,10 @@ log-paired = confirmed the words; calls itself { $name } (not checked)
 
 ## Help.
 
+help-pair = Connects you with a company or a person: accepts their invitation, or shows yours
+help-pair-text = Their invitation, or a link or message containing it; - reads stdin [default: show yours]
+help-pair-image = A photo or screenshot of their QR code
+help-pair-more = One side shows an invitation, and the other accepts it. For more options, see allod invite --help and allod accept --help.
 help-invite = Shows an invitation, so a company or person can connect with you
 help-invite-png = Write the QR code to this PNG file
 help-invite-app = Make the code a link to this address, where people get Allod, so that a phone’s camera opens it

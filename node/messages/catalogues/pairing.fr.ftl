@@ -93,7 +93,7 @@ pairing-with = Vous vous reliez à { $peer }.
 pairing-ask = L’autre écran montre-t-il les mêmes mots ?
 pairing-waiting = En attente de la confirmation de l’autre personne…
 pairing-done = Vous voilà en relation avec { $peer }.
-pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod grant { SHELL($peer) } contact/me/city --purpose livraison
+pairing-next = Rien n’est encore prêté. Pour prêter quelque chose : allod lend { SHELL($peer) } contact/me/city --purpose livraison
     Pour demander quelque chose : allod ask { SHELL($peer) } contact/me/city --purpose livraison
 pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
@@ -121,6 +121,10 @@ log-paired = a confirmé les mots ; se nomme { $name } (non vérifié)
 
 ## Aide.
 
+help-pair = Vous relie à une entreprise ou à une personne : accepte son invitation, ou affiche la vôtre
+help-pair-text = Son invitation, ou un lien ou un message qui la contient ; - lit l’entrée standard [par défaut : afficher la vôtre]
+help-pair-image = Une photo ou une capture d’écran de son code QR
+help-pair-more = D’un côté on affiche une invitation, de l’autre on l’accepte. Pour les autres options : allod invite --help et allod accept --help.
 help-invite = Affiche une invitation pour vous relier à une entreprise ou à une personne
 help-invite-png = Écrire le code QR dans ce fichier PNG
 help-invite-app = Faire du code un lien vers cette adresse, où l’on obtient Allod, pour que l’appareil photo d’un téléphone l’ouvre

@@ -66,7 +66,7 @@ peer-restored = Your data was restored from a backup, so your loans to { $peer }
 not-heard-yet = You haven’t heard from { $peer } since your data was restored. It may know about changes that aren’t in your backup.
     .try = again when { $peer } is online (allod peers)
 not-suspended = None of your loans to { $peer } are paused.
-    .try = allod grants --given { $peer }
+    .try = allod loans --given { $peer }
 peer-pending = You’re not connected with { $peer } yet. You must both confirm the six words.
     .try = allod invite
 
@@ -223,7 +223,7 @@ page-end-takes-person = You’ll take back what { $peer } has. They must delete 
 ## A company's feed and systems
 
 only-companies = This is only for companies. This Allod belongs to a person.
-    .try = allod --home FOLDER init --kind vendor
+    .try = allod --home FOLDER init --kind company
 system-unknown = There’s no system called { $name }.
     .try = allod systems
 system-name-taken = There’s already a system called { $name }.

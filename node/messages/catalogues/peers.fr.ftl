@@ -66,7 +66,7 @@ peer-restored = Vos données ont été restaurées : vos prêts à { $peer } son
 not-heard-yet = { $peer } n’a pas donné de nouvelles depuis la restauration. Il manque peut-être des changements dans votre sauvegarde.
     .try = de nouveau quand { $peer } sera en ligne (allod peers)
 not-suspended = Aucun de vos prêts à { $peer } n’est en pause.
-    .try = allod grants --given { $peer }
+    .try = allod loans --given { $peer }
 peer-pending = Vous n’êtes pas encore en relation avec { $peer } : chacun doit confirmer les six mots.
     .try = allod invite
 
@@ -223,7 +223,7 @@ page-end-takes-person = Vous reprenez ce qui est prêté à { $peer }. Cette per
 ## A company's feed and systems
 
 only-companies = Ceci est réservé aux entreprises. Cet Allod appartient à une personne.
-    .try = allod --home DOSSIER init --kind vendor
+    .try = allod --home DOSSIER init --kind company
 system-unknown = Aucun système ne s’appelle { $name }.
     .try = allod systems
 system-name-taken = Un système s’appelle déjà { $name }.

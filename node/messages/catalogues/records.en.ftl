@@ -45,7 +45,7 @@ no-field = { $record } has nothing called "{ $field }".
        *[no] allod list { $record }
     }
 about-another = { $path } is about { $about }, so no one else can get it.
-    .try = allod grant { $about } { $path } --purpose PURPOSE
+    .try = allod lend { $about } { $path } --purpose PURPOSE
 about-taken = { $record } is about { $about }, so nothing was saved.
     .try = another id for the new record; or, to hand over everything in it: allod set { $record } --about { $name }
 about-unknown = No customer has the account "{ $name }", and you haven’t given anyone that name.

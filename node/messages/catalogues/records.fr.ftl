@@ -45,7 +45,7 @@ no-field = { $record } ne contient pas d’information « { $field } ».
        *[no] allod list { $record }
     }
 about-another = { $path } concerne { $about } : personne d’autre ne peut l’avoir.
-    .try = allod grant { $about } { $path } --purpose FINALITÉ
+    .try = allod lend { $about } { $path } --purpose FINALITÉ
 about-taken = { $record } concerne { $about } : rien n’a été enregistré.
     .try = un autre identifiant pour la nouvelle fiche ; ou, pour transmettre tout son contenu : allod set { $record } --about { $name }
 about-unknown = Aucun client n’a « { $name } » pour compte, ni pour nom saisi par vous.

@@ -38,7 +38,7 @@ review-restore-no-certificate = The gateway is off, because a backup doesn’t i
     .try = put them where { $file } says, and remove the # before “address” there
 review-restore-trial = If you’re only testing the backup, stop here and remove this folder. Start it only if the old Allod has stopped for good: customers who hear from both stop sharing with both.
 review-restore-next = What to do next:
-    {"  "}allod run       starts Allod. Leave that window open and use another for the next steps.
+    {"  "}allod start     starts Allod in the background.
     {"  "}allod review    lists what is on hold, and how many customers are back.
 review-restore-site = Customers pause what they lend you for three days, unless you publish your new key on { $site }. Once Allod is running, this prints the file to publish: allod domain
 review-restore-no-site = You have no verified website, so each customer pauses what they lend you for three days, unless they end the pause themselves.

@@ -38,7 +38,7 @@ review-restore-no-certificate = La passerelle est désactivée, car une sauvegar
     .try = placez-les là où l’indique { $file }, et retirez-y le # devant « address »
 review-restore-trial = Si vous ne faites que tester la sauvegarde, arrêtez-vous là et retirez ce dossier. Ne le démarrez que si l’ancien Allod est arrêté pour de bon : un client qui entend les deux ne partage plus rien avec aucun.
 review-restore-next = Et maintenant :
-    {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
+    {"  "}allod start     démarre Allod en arrière-plan.
     {"  "}allod review    liste ce qui est suspendu, et le nombre de clients de retour.
 review-restore-site = Vos clients suspendent leurs prêts pendant trois jours, sauf si vous publiez votre nouvelle clé sur { $site }. Une fois Allod démarré, cette commande affiche le fichier à publier : allod domain
 review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client suspend donc ses prêts pendant trois jours, sauf s’il lève lui-même la pause.

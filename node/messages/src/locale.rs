@@ -34,6 +34,8 @@ pub struct Locale {
     pub of_person: bool,
     /// Whether the reader is a company. If so, a message's `-shop` variant is used where it exists.
     pub for_company: bool,
+    /// Whether the reader is trying a demo. If so, every screen says that.
+    pub in_demo: bool,
     /// The labels of fields that no schema knows, by kind and field.
     pub(crate) labels: Arc<BTreeMap<(String, String), String>>,
 }
@@ -49,7 +51,7 @@ impl Locale {
     #[must_use]
     pub fn at(lang: Lang, now: Timestamp, zone: TimeZone) -> Self {
         let now = time_text::to_jiff(now).unwrap_or(jiff::Timestamp::MAX).to_zoned_datetime(zone);
-        Self { lang, now, of_person: false, for_company: false, labels: Arc::default() }
+        Self { lang, now, of_person: false, for_company: false, in_demo: false, labels: Arc::default() }
     }
 
     /// The reader's language.

@@ -297,7 +297,7 @@ fn thousands_stand_apart_in_the_way_of_the_language() {
         "1\u{202f}234\u{202f}567 informations enregistrées."
     );
     let process = facts!(process = 21_810_u64);
-    assert_eq!(Messages::of(Lang::English).text(msg!("demo-runs", ..process)), "It’s running as process 21810.");
+    assert!(Messages::of(Lang::English).text(msg!("node-already-running", ..process)).ends_with("(process 21810)."));
 }
 
 #[test]
@@ -349,7 +349,7 @@ fn names_in_what_to_try_are_quoted_for_a_shell() {
     assert_eq!(what, "Jeanne d'Arc isn’t lending you transaction/*/amount.");
     assert_eq!(attempt, "allod ask 'Jeanne d'\\''Arc' 'transaction/*/amount' --purpose PURPOSE");
     let next = Messages::of(Lang::English).text(msg!("pairing-next", peer = "a; reboot"));
-    assert!(next.contains("allod grant 'a; reboot' contact/me/city --purpose delivery"), "{next}");
+    assert!(next.contains("allod lend 'a; reboot' contact/me/city --purpose delivery"), "{next}");
     let more = |is_told: u64| {
         let facts = facts!(count = 3_u64, file = "a;b.csv", is_told);
         Messages::of(Lang::English).text(msg!("import-more-skipped", kind = "event", ..facts))

@@ -163,6 +163,7 @@ impl Features for Computer {
                 },
                 Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
                 Section::Settings => settings::sections(context),
+                Section::Unlocking if context.page.host().is_demo() => Markup::default(),
                 Section::Unlocking => restart::setting(context),
                 Section::Exports => settings::export_link(),
                 Section::Agreeing(_) | Section::Lending(_) => Markup::default(),

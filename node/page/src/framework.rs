@@ -148,6 +148,7 @@ impl Page {
     pub fn locale(&self) -> Locale {
         let mut locale = Locale::new(self.lang());
         locale.for_company = self.is_company();
+        locale.in_demo = self.host().is_demo();
         locale
     }
 }

@@ -185,6 +185,10 @@ impl Host for Server {
         self.auth.lease.get().is_some_and(Lease::is_of_shard)
     }
 
+    fn is_demo(&self) -> bool {
+        self.auth.demo_ticket().is_some()
+    }
+
     fn several_shards(&self) -> Option<(u8, Vec<u8>)> {
         self.shards.get()?.numbers().filter(|(_, all)| all.len() != 1)
     }
@@ -200,11 +204,20 @@ impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
     pub fn of(home: &Path, first: FirstVisit, features: &'static dyn Features) -> Self {
-        let lang = Lang::of_system();
-        let place = Place::load(home).unwrap_or_else(|| Place::new(lang));
+        let place = Place::load(home).unwrap_or_else(|| Place::new(Lang::of_system()));
+        Self::served(home, place, Auth::default(), first, features)
+    }
+
+    /// Creates the page of a demo's new home. Each screen says that it is a demo, and it has a [`Self::demo_link`].
+    #[must_use]
+    pub fn of_demo(home: &Path, lang: Lang, features: &'static dyn Features) -> Self {
+        Self::served(home, Place::new(lang), Auth::of_demo(), FirstVisit::default(), features)
+    }
+
+    fn served(home: &Path, place: Place, auth: Auth, first: FirstVisit, features: &'static dyn Features) -> Self {
         let server = Server {
             home: home.to_owned(),
-            auth: Auth::default(),
+            auth,
             place: Mutex::new(place),
             listening: AsyncMutex::new(JoinSet::new()),
             answering: RwLock::default(),
@@ -245,13 +258,25 @@ impl Page {
     /// # Errors
     /// No port is free, or the system does not name the page's callers.
     pub async fn link(&self) -> Result<String, Failure> {
+        self.link_with(&self.auth().ticket()).await
+    }
+
+    /// Like [`Self::link`], but the link works any number of times while the process runs.
+    ///
+    /// # Panics
+    /// Unless [`Self::of_demo`] made the page.
+    pub async fn demo_link(&self) -> Result<String, Failure> {
+        self.link_with(self.auth().demo_ticket().expect("only a demo asks for this link")).await
+    }
+
+    async fn link_with(&self, ticket: &str) -> Result<String, Failure> {
         if matches!(spawn_blocking(allod_platform::caller::can_be_named).await, Ok(Ok(false))) {
             return Err(NodeRefusal::CallerUnknown {}.into());
         }
         self.listen()
             .await
             .map_err(|error| NodeRefusal::Internal { what: format!("the page can't listen: {error}") })?;
-        Ok(format!("http://{}/in/{}", self.place().host(), self.auth().ticket()))
+        Ok(format!("http://{}/in/{ticket}", self.place().host()))
     }
 
     /// Returns when the requests that are under way have their answers.
@@ -287,8 +312,11 @@ impl Page {
     }
 
     /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that succeeded. After a
-    /// failure the keyring is not used.
+    /// failure the keyring is not used. A demo leaves the keyring alone.
     pub async fn set_keyring(&self, passphrase: Option<Zeroizing<String>>) -> bool {
+        if self.host().is_demo() {
+            return false;
+        }
         let (home, wanted) = (self.home().to_owned(), passphrase.is_some());
         let done = spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
             .await

@@ -25,18 +25,20 @@ use super::Arguments;
 type Group = (&'static str, &'static str);
 
 /// The commands that `allod --help` lists.
-const COMMON: Group = (
-    "help-group-common",
-    "open demo status doctor me import search insights companies rights accept asks answer revoke backup",
-);
+const COMMON: [Group; 4] = [
+    ("help-group-start", "demo open init start run status stop doctor"),
+    ("help-group-data", "me set get import search bills insights companies rights backup"),
+    ("help-group-connect", "pair invite accept"),
+    ("help-group-lend", "asks answer lend loans take-back"),
+];
 
 /// The headings of `allod help all`.
 const HEADINGS: [Group; 11] = [
-    ("help-group-start", "open demo init run status stop lock unlock service doctor"),
-    ("help-group-data", "me set get list history remove search query insights payments documents answers"),
+    ("help-group-start", "demo open init start run status stop lock unlock service doctor"),
+    ("help-group-data", "me set get list history remove search query insights payments bills answers"),
     ("help-group-files", "import imports collect mail export"),
-    ("help-group-connect", "invite accept invitations peers message messages sync forget domain market markets"),
-    ("help-group-lend", "ask asks answer decline grant grants revoke give-back gifts rules"),
+    ("help-group-connect", "pair invite accept invitations peers message messages sync forget domain market markets"),
+    ("help-group-lend", "ask asks answer decline lend loans take-back give-back gifts rules"),
     ("help-group-watch", "access used log watch breaches"),
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-trade", "intent offer"),
@@ -76,7 +78,7 @@ fn with_rules(command: Command) -> Command {
 #[must_use]
 pub fn command(lang: Lang) -> Command {
     let (command, messages) = (grammar(), Messages::of(lang));
-    let template = overview(&[COMMON], messages);
+    let template = overview(&COMMON, &command, messages);
     let with_texts = |verb: Command| {
         let name = verb.get_name().to_owned();
         let verb = texts(verb, &name, messages).subcommand_help_heading(messages.text("help-heading-commands"));
@@ -105,8 +107,9 @@ pub fn long(lang: Lang) -> Command {
 
 /// Runs `help all`, which lists every command.
 pub(super) fn all() -> Done {
-    let messages = Messages::of(lang());
-    print_help(&command(lang()).help_template(overview(&HEADINGS, messages)).after_help(None).render_help())
+    let all = command(lang());
+    let template = overview(&HEADINGS, &all, Messages::of(lang()));
+    print_help(&all.help_template(template).after_help(None).render_help())
 }
 
 /// Prints a help text, with its styles if the terminal takes them.
@@ -116,11 +119,15 @@ pub(super) fn print_help(help: &StyledStr) -> Done {
 }
 
 /// The template of a list of commands. Clap lists all commands under one heading, so each group is rendered by itself.
-fn overview(groups: &[Group], messages: &Messages) -> String {
+fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
-    let width = groups.iter().flat_map(|(_, verbs)| verbs.split(' ')).map(str::len).max().unwrap_or_default();
-    let row = |verb: &str| Command::new(format!("{verb:width$}")).about(messages.text(format!("help-{verb}")));
+    let verbs = groups.iter().flat_map(|(_, verbs)| verbs.split(' '));
+    let width = verbs.map(|verb| names_of(verb, all).len()).max().unwrap_or_default();
+    let row = |verb: &str| {
+        let names = names_of(verb, all);
+        Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
+    };
     let groups = String::from_iter(groups.iter().map(|(id, verbs)| {
         let group = Command::new("allod").disable_help_subcommand(true).subcommands(verbs.split(' ').map(row));
         let rows = group.help_template("{subcommands}").render_help();
@@ -128,6 +135,12 @@ fn overview(groups: &[Group], messages: &Messages) -> String {
     }));
     let (usage, options) = (messages.text("help-heading-usage"), heading("help-heading-options"));
     format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}")
+}
+
+/// A command's name with its aliases, such as `lend, grant`.
+fn names_of(verb: &str, all: &Command) -> String {
+    let command = all.find_subcommand(verb).expect("a test checks that the groups name only commands");
+    command.get_name_and_visible_aliases().join(", ")
 }
 
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
@@ -195,9 +208,8 @@ pub(super) fn man(args: Man) -> Done {
         None => all,
         Some(verb) => all
             .find_subcommand(verb)
-            .cloned()
-            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help")))?
-            .display_name(format!("allod-{verb}")),
+            .map(|found| found.clone().display_name(format!("allod-{}", found.get_name())))
+            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help")))?,
     };
     print_bytes(&render(page)?)
 }
@@ -277,25 +289,38 @@ mod tests {
         assert_eq!(listed, all, "HEADINGS must name each command once");
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
-            let help = command(lang).help_template(overview(&HEADINGS, messages)).render_help().to_string();
+            let template = overview(&HEADINGS, &arguments, messages);
+            let help = command(lang).help_template(template).render_help().to_string();
             for (id, verbs) in HEADINGS {
                 assert!(messages.has(id), "{lang:?} lacks {id}");
                 let heading = format!("{}:", messages.text(id));
                 let below = help.lines().skip_while(|line| *line != heading).skip(1);
                 let rows = below.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with("   "));
-                let shown: Vec<&str> = rows.filter_map(|line| line.split_whitespace().next()).collect();
+                let shown: Vec<&str> = rows.filter_map(|line| line.trim_start().split([' ', ',']).next()).collect();
                 assert_eq!(shown.join(" "), verbs, "{help}");
             }
         }
     }
 
     #[test]
-    fn the_short_list_has_only_commands_that_exist_and_says_where_the_others_are() {
-        let all = grammar();
-        assert!(COMMON.1.split(' ').all(|verb| all.find_subcommand(verb).is_some()));
+    fn the_short_list_has_the_main_job_and_says_where_the_other_commands_are() {
         for lang in Lang::iter() {
             let help = command(lang).render_help().to_string();
+            for names in ["init", "start", "run", "pair", "invite", "set", "lend, grant", "get", "take-back, revoke"] {
+                assert!(help.contains(&format!("\n  {names} ")), "{names}: {help}");
+            }
             assert!(help.contains("allod help all") && !help.contains("mirror"), "{help}");
+        }
+    }
+
+    #[test]
+    fn the_protocols_words_name_the_same_commands_as_the_pages() {
+        let all = grammar();
+        for (alias, name) in [("grant", "lend"), ("grants", "loans"), ("revoke", "take-back"), ("documents", "bills")] {
+            assert_eq!(all.find_subcommand(alias).map(Command::get_name), Some(name));
+        }
+        for kind in ["company", "vendor"] {
+            assert!(grammar().try_get_matches_from(["allod", "init", "--kind", kind]).is_ok(), "{kind}");
         }
     }
 

@@ -15,7 +15,7 @@ const NAMING: [&str; 11] =
 const FOUND: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
 const OF_ONE_SHARD: [&str; 11] =
-    ["peers", "grants", "asks", "used", "access", "agreements", "log", "watch", "list", "export", "import"];
+    ["peers", "loans", "asks", "used", "access", "agreements", "log", "watch", "list", "export", "import"];
 
 /// What a command names, with its subcommands.
 fn named(matches: &ArgMatches) -> Vec<&str> {

@@ -144,8 +144,8 @@ fn help_of(typed: &[OsString], command: &Command) -> String {
     let mut before = "";
     for word in options(typed) {
         let is_value = matches!(before, "--home" | "--lang");
-        if !is_value && command.find_subcommand(word).is_some() {
-            return format!("allod {word} --help");
+        if !is_value && let Some(found) = command.find_subcommand(word) {
+            return format!("allod {} --help", found.get_name());
         }
         before = word;
     }
@@ -171,7 +171,7 @@ mod tests {
     fn help_and_version_are_taken_for_the_options_of_that_name_where_a_verb_stands() {
         for (typed, read) in [
             ("allod help", "allod --help"),
-            ("allod help grant", "allod grant --help"),
+            ("allod help lend", "allod lend --help"),
             ("allod --home help --json version", "allod --home help --json --version"),
             ("allod peers show help", "allod peers show help"),
             ("allod", "allod"),

@@ -209,5 +209,5 @@ fn completions_and_manual_pages_are_made_for_all() {
     std::fs::create_dir(fake.folder().join("pages")).unwrap();
     let output = fake.run(&mut fake.command(&arguments("man --to pages"), "C"), b"");
     assert!(output.status.success());
-    assert!(fake.folder().join("pages/allod-revoke.1").exists());
+    assert!(fake.folder().join("pages/allod-take-back.1").exists());
 }

@@ -25,8 +25,8 @@ const PICTURE_WIDTH: u64 = 1040;
 /// A screen up to this height is shown whole, so that a form keeps its button. Of a longer one, only the top is shown.
 const PICTURE_HEIGHT_MAX: u64 = 1850;
 const PICTURE_TOP_HEIGHT: u64 = 1260;
-/// The screen that the README shows.
-const README_SCREEN: &str = "household-today";
+/// The width and the height of each side in the README's picture.
+const README_SIDE: (u64, u64) = (560, 740);
 
 /// How a person uses the page.
 #[derive(Clone, Copy, Debug)]
@@ -369,9 +369,45 @@ impl Browser {
     }
 
     fn capture(&self, file: &Path, encoding: Value) {
-        let picture = self.devtools("Page.captureScreenshot", encoding);
-        let bytes = data_encoding::BASE64.decode(picture["data"].as_str().expect("a picture").as_bytes());
+        let bytes = data_encoding::BASE64.decode(self.screenshot(encoding).as_bytes());
         fs::write(file, bytes.expect("base64")).expect("there is room");
+    }
+
+    /// What the window shows, in Base64.
+    fn screenshot(&self, encoding: Value) -> String {
+        self.devtools("Page.captureScreenshot", encoding)["data"].as_str().expect("a picture").to_owned()
+    }
+
+    /// Prepares the open screen for a picture, which is to show what a real home does. Returns its height.
+    fn pose(&self) -> Option<u64> {
+        self.run("document.querySelector('aside.demo')?.setAttribute('hidden', '')");
+        self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight").as_u64()
+    }
+
+    /// Takes the README's picture, if pictures are to be renewed. It has this browser's screen beside the shop's.
+    pub fn illustrate_readme(&self, shop: &Self) {
+        let Some(documents) = pictured_documents().filter(|_| !self.habits.french) else { return };
+        let (width, height) = README_SIDE;
+        let mut page = "<body style='margin: 0; display: flex; gap: 20px; padding: 20px; background: #e4e8df; \
+                        font: 600 20px Noto Sans; color: #151c18'>"
+            .to_owned();
+        for (browser, caption) in [(self, "What Ana sees"), (shop, "What the shop sees")] {
+            browser.set_window(width, height);
+            browser.pose();
+            let picture = browser.screenshot(json!({ "format": "png" }));
+            browser.resize(800);
+            page += &format!(
+                "<div>{caption}<img src='data:image/png;base64,{picture}' \
+                 style='display: block; margin-top: 10px; border-radius: 10px'></div>"
+            );
+        }
+
+        let go_back = self.new_tab();
+        self.set_window(2 * width + 60, height + 78);
+        self.run(&format!("document.write({}); document.close()", json!(page)));
+        self.until("[...document.images].every(image => image.complete)");
+        self.capture(&documents.join("loan.png"), json!({ "format": "png" }));
+        go_back();
     }
 
     /// Takes the picture of this name, if a page of the guide in the browser's language shows it.
@@ -384,15 +420,9 @@ impl Browser {
         }
         let width = if name.starts_with("phone-") { 390 } else { PICTURE_WIDTH };
         self.set_window(width, 600);
-        let height =
-            self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight");
-        let whole = height.as_u64().filter(|height| *height <= PICTURE_HEIGHT_MAX);
+        let whole = self.pose().filter(|height| *height <= PICTURE_HEIGHT_MAX);
         self.set_window(width, whole.unwrap_or(PICTURE_TOP_HEIGHT));
         self.capture(&guide.join(picture), json!({ "format": "webp", "quality": 50 }));
-        if name == README_SCREEN && !self.habits.french {
-            self.set_window(PICTURE_WIDTH, 820);
-            self.capture(&documents.join("page.png"), json!({ "format": "png" }));
-        }
         self.resize(800);
     }
 

@@ -15,6 +15,7 @@ pub mod browser;
 pub mod canary;
 pub mod company;
 pub mod control;
+pub mod demo;
 pub mod desktop;
 pub mod http;
 pub mod mail;

@@ -539,7 +539,7 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     assert_eq!(refused.exit, 4);
     assert!(!nowhere.home.exists());
     let said = nowhere.types_with(&format!("restore {} --no-passphrase", file.display()), &alice.phrase).good().said();
-    assert!(said.contains("allod run") && !said.contains("paused"), "{said}");
+    assert!(said.contains("allod start") && !said.contains("paused"), "{said}");
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod computed;
 mod corrections;
 mod counter;
 mod customer;
+mod demo;
 mod figures;
 mod gifts;
 mod health;

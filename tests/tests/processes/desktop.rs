@@ -173,7 +173,7 @@ fn the_image_has_all_that_its_user_needs_to_make_a_home() {
     assert_eq!(shell("id -u").trim(), "0", "only root can enter the image as its user");
     shell("mkdir root; tar -xf layer.tar -C root");
     let inside = "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
-    shell(&format!("{inside} init --name Shop --kind vendor --no-passphrase"));
+    shell(&format!("{inside} init --name Shop --kind company --no-passphrase"));
     assert!(world.place().join("root/var/lib/allod/.local/share/allod/config.toml").exists());
 }
 

@@ -383,7 +383,7 @@ fn without_a_node_every_command_says_so() {
         let plain = alice.types(line);
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         assert_eq!(lines.len(), 2, "{plain}");
-        assert_eq!(lines[1], "try: allod run", "{plain}");
+        assert_eq!(lines[1], "try: allod start", "{plain}");
     }
     let nobody = world.nowhere("nobody");
     assert_eq!(nobody.refused("status").exit, 3);

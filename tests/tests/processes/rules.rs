@@ -73,7 +73,7 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
         &page.get(&leak).body,
         &["your email", "&lt;b&gt;Copied", "to deliver your order", "/take-back?", "right=erase"],
     );
-    in_order(&ana.types("breaches").said(), &["your email", "allod revoke shop contact/me/email"]);
+    in_order(&ana.types("breaches").said(), &["your email", "allod take-back shop contact/me/email"]);
     ana.does("revoke shop contact/me/email");
     page.submit(&leak, &leak, "");
     let today = page.get("/").body;

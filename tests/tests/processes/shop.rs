@@ -1,6 +1,11 @@
 //! Tests with real nodes of a company's table of customers, its Today and its downloads.
 
-use allod_harness::{Engine, Node, World, control::request, http::Http, until};
+use allod_harness::{
+    Engine, Node, World,
+    control::{Response, request},
+    http::Http,
+    until,
+};
 use serde_json::{Value, json};
 
 use super::answering::asks;
@@ -39,6 +44,43 @@ fn to_delete(shop: &Node, file: &str) -> Value {
     one["delete_for"].as_array().unwrap().iter().map(|who| who["name"].clone()).collect()
 }
 
+/// Asks as the page's script does whether a screen with lent values is out of date.
+fn refresh(tab: &mut Http, screen: &str) -> Response {
+    let (_, rest) = screen.split_once("data-refresh=\"").unwrap_or_else(|| panic!("it never refreshes: {screen}"));
+    let address = rest.split('"').next().unwrap().replace("&amp;", "&");
+    tab.headers = "x-by-itself: 1\n".to_owned();
+    let answer = tab.get(&address);
+    tab.headers.clear();
+    answer
+}
+
+#[test]
+fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_taken_back() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Orléans"]);
+    let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
+    let anas = format!("/customers/{}", shop.does("peers show Ana")["id"].as_str().unwrap());
+    let mut tab = page(&shop);
+    let table = tab.get("/customers?q=orleans&purpose=DeliveryOfGoods").body;
+    let values = tab.submit(&anas, &format!("{anas}/values"), "purpose=DeliveryOfGoods").body;
+
+    ben.does("set contact/me/city=Nantes");
+    until("Ben's move arrives", 20, || lenders(&shop, "Nantes") == 1);
+    assert_eq!([refresh(&mut tab, &table).status, refresh(&mut tab, &values).status], [204, 204]);
+
+    ana.does("set contact/me/city=Lyon");
+    until("Ana's move arrives", 20, || lenders(&shop, "Lyon") == 1);
+    assert_eq!(refresh(&mut tab, &table).status, 303);
+    let values = refresh(&mut tab, &values).body;
+    assert!(values.contains("Lyon") && !values.contains("Orléans"), "{values}");
+    assert_eq!(refresh(&mut tab, &values).status, 204);
+
+    ana.does("take-back shop --yes");
+    until("it is taken back", 20, || lenders(&shop, "Lyon") == 0);
+    assert_eq!(refresh(&mut tab, &values).status, 303);
+}
+
 #[test]
 fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     let world = World::new(Engine::Sled);
@@ -56,13 +98,9 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     }
     let (mut tab, screen) = (page(&shop), "/customers?q=orleans&purpose=DeliveryOfGoods");
     let shown = tab.get(screen).body;
-    assert!(shown.contains("1 rue Haute, Orléans") && shown.contains("data-still"), "{shown}");
+    assert!(shown.contains("1 rue Haute, Orléans"), "{shown}");
     assert!(!shown.contains("0639981234") && !shown.contains("Paris"), "{shown}");
-    // The script's refresh says so in a header, which stands here behind the cookie.
-    let cookie = tab.cookie.clone();
-    tab.cookie.push_str("\r\nX-By-Itself: 1");
-    assert_eq!(tab.get(screen).status, 409);
-    tab.cookie = cookie;
+    assert_eq!(refresh(&mut tab, &shown).status, 204);
     // Reports come in order, so this last use shows that all earlier ones have arrived.
     shop.does("get contact/me/phone --from Ana");
     until("Ana is told", 20, || ana.items("used").iter().any(|line| line["path"] == "contact/me/phone"));

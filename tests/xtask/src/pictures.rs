@@ -5,13 +5,13 @@ use crate::{
     web::{self, Build},
 };
 
-/// Between them, these tests look at each pictured screen once in each language.
-const TESTS: [&str; 6] = [
+/// Between them, these tests look at each pictured screen once in each language. The tour of the demo has all but three:
+/// a demo has no first visit, no mailbox and no market for a phone.
+const TESTS: [&str; 5] = [
+    "browser::demo::",
     "browser::the_main_job_with_a_link_that_the_browser_opens",
     "browser::the_main_job_with_pasted_text",
     "browser::letters::a_household_",
-    "browser::buying::a_person_goes_",
-    "browser::shop::",
     "phone::a_new_customer_",
 ];
 

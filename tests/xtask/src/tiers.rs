@@ -6,7 +6,11 @@
 //!
 //! The lists are written as nextest's filtersets: <https://nexte.st/docs/filtersets/>.
 
-use std::{fs, process::Command, time::Instant};
+use std::{
+    fs,
+    process::{Command, Stdio},
+    time::Instant,
+};
 
 use crate::{
     shell::{self, Done, cargo, command},
@@ -33,6 +37,7 @@ const CI: &[&str] = &[
     "test(older_home::)",
     // The main story each for the browser, the phone, routers, mail, and PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
+    "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
     "test(phone::a_new_customer_lends_in_three_taps)",
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
@@ -271,7 +276,7 @@ fn shipped() -> Done {
     println!("The shipped program has {:.1} MB.", fs::metadata(&program)?.len() as f64 / 1e6);
 
     check_tests(searches.env("ALLOD_BIN", &program))?;
-    shell::run(&mut command(&program, "demo"))?;
+    shell::run(command(&program, "demo").stdin(Stdio::null()))?;
     shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
 }
 

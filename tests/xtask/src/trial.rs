@@ -49,7 +49,7 @@ pub fn run() -> Done {
     let (site, address) = (Site::serve(&app)?, TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?);
     let _market =
         Started::new(&mut allod("market", &format!("market serve --url http://{address} --listen {address}")))?;
-    output(allod("shop", "init --kind vendor --no-passphrase --name").arg("Corner Shop"))?;
+    output(allod("shop", "init --kind company --no-passphrase --name").arg("Corner Shop"))?;
     let _shop = Started::new(&mut allod("shop", "run --listen /ip4/127.0.0.1/tcp/0"))?;
     output(&mut allod("shop", &format!("market add http://{address} --yes")))?;
     let code = output(&mut allod("shop", &format!("code add {ASK}")))?;

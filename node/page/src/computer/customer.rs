@@ -13,11 +13,14 @@ mod recipients;
 mod record;
 mod terms;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    hash::{DefaultHasher, Hash, Hasher},
+};
 
 use allod_api::{
     AskJson, AskWay, DealingsJson, FieldJson, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadLent,
-    ReadLentJson, RequestState, ShowDealings, ShowPeer,
+    ReadLentJson, RequestState, ShowDealings, ShowPeer, Url,
 };
 use allod_formats::time_text::now;
 use allod_messages::{
@@ -26,7 +29,10 @@ use allod_messages::{
     things::{self, kind_label, of_fields, parts},
 };
 use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
-use axum::response::Response;
+use axum::{
+    http::StatusCode,
+    response::{IntoResponse, Response},
+};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -49,7 +55,7 @@ const VALUES_SHOWN: usize = 200;
 const RECORD_VALUES_SHOWN: usize = 5;
 
 pub fn routes() -> Routes {
-    Routes::new().get("/customers/{id}", one).get_post("/customers/{id}/values", to_customer, show_values).merge([
+    Routes::new().get("/customers/{id}", one).get_post("/customers/{id}/values", refresh_values, show_values).merge([
         age::routes,
         asking::routes,
         domain::routes,
@@ -182,7 +188,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (asked(&context, &peer, &dealings.asks))
         (records(&dealings, &grants))
         (given(&peer, &grants))
-        (link_line(allod_api::Url::new("/audit").with("customer", &peer.id), "audit-title"))
+        (link_line(Url::new("/audit").with("customer", &peer.id), "audit-title"))
         (labels::section(&context, &peer, dealings.sharing_number))
     })
 }
@@ -276,13 +282,49 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
     }
 }
 
-/// Shows what is lent for one purpose. The answer to a form is never refreshed, so it counts once.
+/// A digest of the customer's running loans for this purpose, which changes when their values do. It is `None` if there
+/// is no such loan.
+async fn loans_digest(context: &PageContext, peer: &PeerJson, purpose: &str) -> Result<Option<String>, PageError> {
+    let mut loans = context.all(ListGrants::new().peer(&peer.id)).await?;
+    loans.retain(|loan| loan.direction == GrantDirection::Held && loan.purpose == purpose && is_running(loan));
+    if loans.is_empty() {
+        return Ok(None);
+    }
+
+    let mut digest = DefaultHasher::new();
+    for loan in &loans {
+        (&loan.grant, &loan.selectors, time(&loan.last_delivery)).hash(&mut digest);
+    }
+    Ok(Some(format!("{:x}", digest.finish())))
+}
+
+/// Keeps an open screen of values true. They are read again only after a change, since each reading counts as a use.
+/// Once nothing is lent any more, the customer's screen takes its place.
+async fn refresh_values(context: PageContext, id: String, shown: FormData) -> PageResult {
+    if !context.is_refresh() {
+        return Ok(go(customer_path(&id)));
+    }
+    let peer = open(&context, &id).await?;
+    match loans_digest(&context, &peer, shown.one("purpose")).await? {
+        None => Ok(go(customer_path(&id))),
+        Some(digest) if digest == shown.one("shown") => Ok(StatusCode::NO_CONTENT.into_response()),
+        Some(_) => show_values(context, id, shown).await,
+    }
+}
+
+/// Shows what is lent for one purpose, which counts as one use.
 async fn show_values(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
     let here = customer_path(&peer.id);
     let Some(wanted) = sent.some("purpose") else {
         return Ok(context.tell(&here, "page-asking-no-purpose"));
     };
+    // It is taken before the values, so that a change in between is not missed.
+    let digest = loans_digest(&context, &peer, wanted).await?;
+    let refresh = Url::new(&below(&peer, "values"))
+        .with("purpose", wanted)
+        .with("reason", sent.one("reason"))
+        .with_some("shown", digest.as_deref());
     let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
     let ReadLentJson { values, live, is_cut } =
         context.call_or_back(ReadLent::new(&peer.id, wanted).reason(sent.one("reason")), &here).await?;
@@ -297,7 +339,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let things = of_fields(&locale(), &things::in_order(&fields));
     context.question(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
-        div.top data-still {
+        div.top data-refresh=(refresh.as_str()) {
             h1 { (say_about("page-serve-values", &peer.peer)) }
             (lead_line(msg!("page-serve-values-only", purpose = purpose(wanted))))
         }

@@ -21,7 +21,7 @@ use self::news::{deeds, gone_button, still_reading, why_to_delete};
 use crate::{
     computer::places::for_a_company,
     framework::{
-        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, marked,
+        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, go, marked,
         on_shard, parts::*, time,
     },
 };
@@ -42,7 +42,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/companies")?;
     let (search, purpose) = (asked.some("q"), asked.some("purpose"));
     if purpose.is_some() && context.is_refresh() {
-        return Ok(StatusCode::CONFLICT.into_response());
+        return refresh_values(&context, &asked).await;
     }
     let request =
         ListCustomers::new().search(search).purpose(purpose).limit(LINES).after(context.skipped().to_string());
@@ -55,9 +55,9 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     };
     let title = context.counted(count, title);
     let is_empty = count == 0 && search.is_none() && purpose.is_none() && context.is_complete() && !table.partial;
+    let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
     context.screen(Tab::Customers, "page-place-customers").show(html! {
-        // Each showing of values is counted, so such a screen does not refresh by itself.
-        div.top data-still[purpose.is_some()] {
+        div.top data-refresh=[refresh.as_ref().map(Url::as_str)] {
             @if table.partial { (still_reading(&context, "starting-table")) } @else { h1 { (title) } }
             (company_places("/customers"))
         }
@@ -90,6 +90,29 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         @if count > table.unconnected && !table.partial { (download_form(&context, &table, search, purpose)) }
         @if !is_empty { (link_line("/import", "customers-way-list")) }
     })
+}
+
+/// The address at which the script asks whether the values in these rows are out of date.
+fn refresh_url(purpose: &str, rows: &[ListedCustomerJson]) -> Url {
+    let url = Url::new("/customers").with("purpose", purpose);
+    rows.iter().fold(url, |url, row| url.with(&row.who.person, &last_activity(row)))
+}
+
+/// Leaves a table of values for the one without them, once a customer in it has changed or taken back something.
+/// Reading the values again would count as a use of everybody's.
+async fn refresh_values(context: &PageContext, shown: &FormData) -> PageResult {
+    // Those who did something last are listed first.
+    let latest = context.call(ListCustomers::new().limit(LINES).so_far(true)).await?;
+    let is_outdated = |row: &ListedCustomerJson| shown.some(&row.who.person).is_some_and(|at| at != last_activity(row));
+    if latest.items.iter().any(is_outdated) {
+        return Ok(go("/customers"));
+    }
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// When a customer last did something, in milliseconds.
+fn last_activity(row: &ListedCustomerJson) -> String {
+    row.last.as_ref().map_or(0, |deed| deed.at.0.as_millis()).to_string()
 }
 
 fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {

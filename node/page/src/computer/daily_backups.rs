@@ -72,8 +72,11 @@ pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
     }
 }
 
-/// Today's note that there is no recent backup. A company's database has backups of its own.
+/// Today's note that there is no recent backup. A company's database has backups of its own, and a demo needs none.
 pub async fn reminder(context: &PageContext) -> Markup {
+    if context.page.host().is_demo() {
+        return Markup::default();
+    }
     let backups = context.try_call(ShowBackups::new()).await.ok();
     let is_at_market = |backups: &BackupsJson| backups.market.as_ref().is_some_and(|kept| kept.is_kept_up());
     let last = backups

@@ -17,6 +17,10 @@ pub fn routes() -> Routes {
 
 /// What Today says: that customers can't reach the company, or whether one has.
 pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
+    // All of a demo's customers are on this computer.
+    if context.page.host().is_demo() {
+        return Markup::default();
+    }
     let problem = router_problem(status);
     html! {
         @if status.reach == NodeReach::None || problem.is_some() {

@@ -29,7 +29,11 @@ pub fn document(status: StatusCode, title: impl Title, body_class: &str, body: &
                 link rel="stylesheet" href="/style.css";
                 link rel="icon" href="/icon.svg" type="image/svg+xml";
             }
-            body class=(body_class) { a.skip href="#page" { (say("page-skip")) } (body) }
+            body class=(body_class) {
+                a.skip href="#page" { (say("page-skip")) }
+                @if locale().in_demo { aside.demo { (say("page-demo")) } }
+                (body)
+            }
         }
     };
     (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()

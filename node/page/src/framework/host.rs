@@ -52,6 +52,11 @@ pub trait Host: Any + Send + Sync {
     /// Reads the QR code in a picture, which a stranger may have made.
     fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>>;
 
+    /// Whether the node is a demo's, which contacts nobody and whose home is removed at its end.
+    fn is_demo(&self) -> bool {
+        false
+    }
+
     /// What only a phone's app does, if this is one.
     fn phone(&self) -> Option<&dyn PhoneHost> {
         None

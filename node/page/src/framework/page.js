@@ -37,7 +37,9 @@ function enhance(browser) {
   }
 
   // The answer to a form can't be fetched again, and a page marked as still has nothing that changes.
+  // A screen with lent values names another address, which answers 204 until they are out of date.
   const still = new URL(browser.here).searchParams.has("token") || main.querySelector("[data-still]");
+  const source = () => main.querySelector("[data-refresh]")?.dataset.refresh ?? (still ? null : browser.here);
   let [looking, again, leaving] = [false, false, false];
   on(window, "beforeunload", () => {
     leaving = true;
@@ -46,15 +48,15 @@ function enhance(browser) {
   });
   async function look() {
     again = true;
-    if (still || looking) return;
+    if (!source() || looking) return;
     looking = true;
     while (again && !browser.left?.aborted) {
       again = false;
       try {
-        const answer = await browser.fetch(browser.here, { headers: { "x-by-itself": "1" } });
+        const answer = await browser.fetch(source(), { headers: { "x-by-itself": "1" } });
         if (leaving || browser.isBusy?.() || browser.left?.aborted) again = true;
         else if (answer.redirected || [205, 403].includes(answer.status)) return browser.replace(answer.url);
-        else if (answer.ok) {
+        else if (answer.status === 200) {
           const page = browser.parse(await answer.text());
           patch(main, page.querySelector("main"));
           document.title = page.title;
@@ -165,7 +167,8 @@ function enhance(browser) {
 if (document.querySelector("main#page")) {
   enhance({
     here: location.href,
-    takesLinks: true,
+    // The browser would keep sending links to a demo that has ended.
+    takesLinks: !document.querySelector(".demo"),
     fetch: (url, options) => fetch(url, options),
     replace: (url) => (url === location.href ? location.reload() : location.replace(url)),
     parse: (text) => new DOMParser().parseFromString(text, "text/html"),

@@ -6,6 +6,8 @@
 //! A session begins with a single-use link, and is kept in a cookie that scripts and other sites cannot use. After half
 //! an hour without a click, every session, even a new one, needs the passphrase. While an assistant is connected, a
 //! link is not enough, and the passphrase must be typed in each session.
+//!
+//! Only a demo's page also has a link that can be used again.
 
 use std::{
     collections::VecDeque,
@@ -64,6 +66,8 @@ pub struct Auth {
     pub gate: OnceLock<Arc<Gate>>,
     pub lease: OnceLock<Lease>,
     tickets: Mutex<VecDeque<(String, Instant)>>,
+    /// The ticket that never expires, if this is a demo.
+    demo_ticket: Option<String>,
     sessions: Mutex<VecDeque<Session>>,
     /// The last click, on both clocks: the monotonic one stops while a laptop sleeps, and the wall clock can be set
     /// back.
@@ -84,6 +88,14 @@ pub(super) fn same(one: &str, other: &str) -> bool {
 }
 
 impl Auth {
+    pub fn of_demo() -> Self {
+        Self { demo_ticket: Some(letters()), ..Self::default() }
+    }
+
+    pub fn demo_ticket(&self) -> Option<&str> {
+        self.demo_ticket.as_deref()
+    }
+
     /// Creates a single-use ticket for a link.
     pub fn ticket(&self) -> String {
         let ticket = letters();
@@ -96,6 +108,9 @@ impl Auth {
     }
 
     fn take(&self, ticket: &str) -> bool {
+        if self.demo_ticket().is_some_and(|lasting| same(lasting, ticket)) {
+            return true;
+        }
         let mut tickets = locked(&self.tickets);
         let Some(place) = tickets.iter().position(|(known, _)| same(known, ticket)) else { return false };
         tickets.remove(place).is_some_and(|(_, made)| made.elapsed() < TICKET_LIFETIME)
@@ -325,6 +340,19 @@ mod tests {
         let ticket = auth.ticket();
         auth.tickets.lock().unwrap()[0].1 -= TICKET_LIFETIME;
         assert!(!auth.take(&ticket));
+    }
+
+    #[test]
+    fn only_a_demo_has_a_link_that_is_good_again() {
+        assert_eq!(Auth::default().demo_ticket(), None);
+
+        let demo = Auth::of_demo();
+        let lasting = demo.demo_ticket().unwrap();
+        assert!(demo.take(lasting) && demo.take(lasting));
+        assert!(!Auth::of_demo().take(lasting));
+
+        let ordinary = demo.ticket();
+        assert!(demo.take(&ordinary) && !demo.take(&ordinary));
     }
 
     #[test]

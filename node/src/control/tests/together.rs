@@ -24,6 +24,7 @@ struct Running {
 async fn started(home: &TestHome) -> Daemon {
     let parts = Parts {
         page: None,
+        fence: None,
         home: home.dir(),
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
         announce: Vec::new(),

@@ -62,8 +62,8 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "allod grant needs a name.",
-            "allod grant 'Corner Shop' contact/me/phone --purpose delivery",
+            "allod lend needs a name.",
+            "allod lend 'Corner Shop' contact/me/phone --purpose delivery",
         ),
         row(
             "get a/b/c --fromm x",
@@ -182,7 +182,7 @@ pub fn usage_rows() -> Vec<Row> {
             2,
             "usage",
             "Say who you want to take contact/me/email back from.",
-            "allod grants --given, then allod revoke NAME contact/me/email",
+            "allod loans --given, then allod take-back NAME contact/me/email",
         ),
         row(
             "import x.xls --format excel",
@@ -198,7 +198,7 @@ pub fn usage_rows() -> Vec<Row> {
             2,
             "usage",
             "g-1 refers to a whole loan. To take back part of it, give the name of whoever has it.",
-            "allod revoke NAME PATH",
+            "allod take-back NAME PATH",
         ),
         row(
             "ask ana --purpose delivery",
@@ -254,12 +254,12 @@ pub fn usage_rows() -> Vec<Row> {
 
 pub fn lonely_rows() -> Vec<Row> {
     vec![
-        row("status", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("get contact/me/email", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("log --follow", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("watch", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("stop", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("export --to out.json", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("status", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("get contact/me/email", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("log --follow", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("watch", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("stop", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("export --to out.json", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
         row(
             "export --format zip",
             Alone,
@@ -268,10 +268,10 @@ pub fn lonely_rows() -> Vec<Row> {
             "A ZIP file can’t be shown on screen.",
             "allod export --to all.zip",
         ),
-        row("revoke g-1", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("revoke acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("forget acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
-        row("invite", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod run"),
+        row("revoke g-1", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("revoke acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("forget acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row("invite", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
         row(
             "accept ALLOD:AAAA",
             Alone,
@@ -488,7 +488,7 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "There’s no loan with the id g-1.",
-            "allod grants",
+            "allod loans",
         ),
         row(
             "revoke g-1",
@@ -496,7 +496,7 @@ pub fn refused_rows() -> Vec<Row> {
             4,
             "not_found",
             "There’s no loan with the id g-1.",
-            "allod grants",
+            "allod loans",
         ),
         row(
             "decline a-1",
@@ -532,7 +532,7 @@ pub fn refused_rows() -> Vec<Row> {
             5,
             "revoked",
             "ana took back contact/me/email on 2026-11-24 09:10 UTC.",
-            "allod grants --held ana",
+            "allod loans --held ana",
         ),
         row(
             read,
@@ -616,7 +616,7 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "failed",
             "The disk is full, and Allod is stopping. It doesn’t know whether this change was saved.",
-            "allod doctor; then start Allod again and check whether the change was saved (allod grants, allod log)",
+            "allod doctor; then start Allod again and check whether the change was saved (allod loans, allod log)",
         ),
         row(
             "set contact/me/age:integer=seven",

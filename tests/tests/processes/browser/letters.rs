@@ -76,7 +76,7 @@ fn busy_household(world: &World) -> Node {
     for (days, row) in [
         (-25, "VIR PERMANENT SCI LES TILLEULS LOYER;-700,00"),
         (-17, "PRLV SEPA EDF;-68,00"),
-        (-9, "PRLV SEPA SFR;-19,99"),
+        (-9, "PRLV SEPA TELORA TELECOM;-19,99"),
         (-2, "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE;2100,00"),
     ] {
         let months = (0..12_i32).map(|months| day(days).saturating_sub(months.months()));
@@ -112,14 +112,14 @@ fn household_story(habits: u8) {
     see("/contracts", "561", "household-contracts");
     see("/companies/EDF", "211", "household-company");
 
-    browser.go("/companies/SFR");
+    browser.go("/companies/Telora Telecom");
     step("a[href*=cancel]", says("What kind of contract", "Quel type de contrat"), "cancel-kind");
     step("main button", says("Cancel your contract", "Résilier votre contrat"), "cancel-rule");
     browser.fill("#number", "77-1");
-    browser.fill("#email", "clients@sfr.example");
-    step("form.part button", says("Your letter to SFR", "Votre lettre à SFR"), "cancel-letter");
+    browser.fill("#email", "clients@telora.example");
+    step("form.part button", says("Your letter to Telora Telecom", "Votre lettre à Telora Telecom"), "cancel-letter");
     step("form.stack button", says("ready for you to send", "est prête"), "cancel-send");
-    step("[value=sent]", says("You asked SFR", "Vous avez demandé à SFR"), "cancel-sent");
+    step("[value=sent]", says("You asked Telora Telecom", "Vous avez demandé à Telora Telecom"), "cancel-sent");
     let id = ana.items("rights")[0]["request"].as_str().unwrap()[..10].to_owned();
     see("/contracts", says("You gave notice", "Votre résiliation date"), "cancel-renews");
 
@@ -131,10 +131,10 @@ fn household_story(habits: u8) {
     browser.awaits("#todo h2", says("Your bank", "Votre banque"));
     browser.look("move-contracts");
 
-    let server = MailServer::start(&[ANA, "clients@sfr.example"]);
+    let server = MailServer::start(&[ANA, "clients@telora.example"]);
     let subject = format!("{} {id}", says("Your request", "Votre demande"));
     let question = says("\nPlease send us proof of your identity.", "\nMerci de nous envoyer votre passeport.");
-    server.put(ANA, "INBOX", &mail("clients@sfr.example", "pass", &subject, question));
+    server.put(ANA, "INBOX", &mail("clients@telora.example", "pass", &subject, question));
     server.connect(&ana, ANA);
     see(&format!("/requests/{id}"), question.trim(), "request-replied");
     assert_eq!(browser.run("return document.querySelector('#on').checkVisibility()"), false, "a mail has its own day");
@@ -147,6 +147,6 @@ fn household_story(habits: u8) {
     );
     browser.choose(&passport);
     step("[value=preview]", says("Check your reply", "Relisez votre réponse"), "reply-check");
-    step("form[action*=send] button", "SFR", "reply-sent");
-    browser.awaits("#said .best", "clients@sfr.example");
+    step("form[action*=send] button", "Telora Telecom", "reply-sent");
+    browser.awaits("#said .best", "clients@telora.example");
 }

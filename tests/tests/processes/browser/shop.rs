@@ -56,7 +56,6 @@ fn story(habits: u8) {
     browser.follow("main a[href='/code']");
     browser.click("#address_needed");
     browser.click("option[value=DeliveryOfGoods]");
-    // The guide shows the form, because a code would publish the addresses of the computer that took its picture.
     browser.look("shop-code");
     browser.go("/");
 

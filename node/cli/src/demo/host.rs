@@ -1,0 +1,98 @@
+//! The process that runs the demo's nodes, as the `demo` command sees it.
+//!
+//! The host prints one [`HostJson`] when its nodes are ready. It stops them and removes their folder when its stdin
+//! closes, so it also ends when the command is killed. After the line [`KEEP`] it no longer watches its stdin.
+
+use std::{
+    fs,
+    io::Write,
+    path::{Path, PathBuf},
+    process::{Child, Stdio},
+    time::Duration,
+};
+
+use allod_protocol::model::refusal::Code;
+use serde::{Deserialize, Serialize};
+
+use crate::terminal::{CliError, Done, background};
+
+/// The line that lets the host outlive the command.
+pub const KEEP: &str = "keep";
+/// How often the command checks whether the host has ended.
+const POLL_EVERY: Duration = Duration::from_millis(250);
+
+/// What the host prints when its nodes are ready.
+#[derive(Serialize, Deserialize)]
+pub struct HostJson {
+    /// The temporary folder that has the homes.
+    pub folder: PathBuf,
+    pub pages: PagesJson,
+}
+
+/// The links to the two pages, which work as long as the demo runs.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct PagesJson {
+    pub ana: String,
+    pub shop: String,
+}
+
+/// The running host. Dropping it ends the demo, and waits until the folder is removed.
+pub struct Host {
+    /// It is `None` once the host is kept.
+    process: Option<Child>,
+    ready: HostJson,
+}
+
+impl Host {
+    pub async fn start() -> Done<Self> {
+        let log = tempfile::tempfile().map_err(|error| {
+            let message = msg!("demo-no-folder", folder = std::env::temp_dir().display(), why = error.to_string());
+            CliError::failed(Code::Failed, message)
+        })?;
+        let mut command = background::command()?;
+        command.args(["demo", "host"]).stdin(Stdio::piped());
+
+        let (process, first_line) = background::start(command, log).await?;
+        let ready = serde_json::from_value(first_line).map_err(CliError::internal)?;
+        Ok(Self { process: Some(process), ready })
+    }
+
+    /// Lets the host outlive this process.
+    pub fn keep(&mut self) -> Done {
+        if let Some(stdin) = self.process.as_mut().and_then(|process| process.stdin.as_mut()) {
+            writeln!(stdin, "{KEEP}").map_err(CliError::internal)?;
+        }
+        self.process = None;
+        Ok(())
+    }
+
+    /// Waits until the host ends by itself, which it does when one of its nodes is stopped.
+    pub async fn until_ended(&mut self) -> Done {
+        while let Some(process) = &mut self.process {
+            match process.try_wait().map_err(CliError::internal)? {
+                Some(status) if status.success() => break,
+                Some(_) => return Err(CliError::failed(Code::Failed, "demo-broke-off")),
+                None => tokio::time::sleep(POLL_EVERY).await,
+            }
+        }
+        Ok(())
+    }
+
+    pub fn folder(&self) -> &Path {
+        &self.ready.folder
+    }
+
+    pub fn pages(&self) -> &PagesJson {
+        &self.ready.pages
+    }
+}
+
+impl Drop for Host {
+    fn drop(&mut self) {
+        let Some(mut process) = self.process.take() else { return };
+        // This closes its stdin first.
+        let _ = process.wait();
+        // A host that was killed has left its folder behind.
+        let _ = fs::remove_dir_all(&self.ready.folder);
+    }
+}

@@ -1,0 +1,51 @@
+## Errors.
+
+demo-failed = The demo stopped at step { $step }: { $why }
+    .try = allod demo
+demo-no-folder = The demo can’t keep its files in { $folder }: { $why }.
+    .try = TMPDIR=. allod demo
+demo-broke-off = The demo stopped unexpectedly.
+    .try = allod demo
+node-not-in-demo = This is turned off in the demo, which contacts no one and leaves nothing behind.
+    .try = with your own data: allod open
+
+## The steps.
+
+demo-title = This demo runs made-up people and companies on your computer, and checks each step.
+demo-pair = Ben scans a shop’s QR code.
+demo-words = Both see the same six words: { $words }
+demo-ask = The shop asks for his address, and optionally his phone number.
+demo-lend = Ben lends only his address.
+demo-reads = The shop reads: { $address }
+demo-change = Ben moves house.
+demo-take-back = Ben takes his address back, and moves again.
+demo-purged = The shop gets nothing new, and says it has removed its copy.
+demo-verify = Both have a complete, signed history of this.
+demo-import = Ana imports a year of payments and her bills, and writes to a company.
+demo-offers = She asks two electricity suppliers for a quote, and gets two offers.
+demo-counter = She scans the shop’s counter code. Its request is waiting for her.
+
+## The end.
+
+demo-your-turn = Your turn. Open both links, lend Ana’s address, and watch the shop’s page.
+demo-page-ana = Ana’s page:
+demo-page-shop = The shop’s page:
+demo-stays = Press Ctrl-C to end the demo and delete its data.
+demo-kept = To end the demo and delete its data: { $stop }
+demo-ended = Every step worked. To try it yourself in a browser: allod demo --keep
+
+## The invented world.
+
+demo-shop = Corner Shop
+demo-reason = We deliver by bike on Tuesdays and Fridays.
+demo-quote-request = Cheaper electricity
+demo-tariff-current = Standard
+demo-tariff-fixed = Two-year fix
+demo-tariff-green = All green
+
+## Help.
+
+help-demo = Lets you try Allod with a made-up household and shop
+help-demo-keep = Leave the demo running in the background
+help-demo-more = In a terminal, the demo gives you links to Ana’s page and the shop’s, and runs until you press Ctrl-C. Without a terminal, or with --json, it only checks each step. It never opens your own data.
+help-demo-host = Runs the people and companies of a demo

@@ -1,0 +1,51 @@
+## Erreurs.
+
+demo-failed = La démonstration s’est arrêtée à l’étape { $step } : { $why }
+    .try = allod demo
+demo-no-folder = La démonstration ne peut pas créer ses fichiers dans { $folder } : { $why }.
+    .try = TMPDIR=. allod demo
+demo-broke-off = La démonstration s’est arrêtée de façon inattendue.
+    .try = allod demo
+node-not-in-demo = Cette fonction est désactivée dans la démonstration, qui ne contacte personne et ne laisse aucune trace.
+    .try = avec vos propres données : allod open
+
+## Les étapes.
+
+demo-title = Cette démonstration met en scène des personnes et des entreprises fictives, et vérifie chaque étape.
+demo-pair = Ben scanne le code QR d’une boutique.
+demo-words = Tous deux voient les mêmes six mots : { $words }
+demo-ask = La boutique lui demande son adresse et, s’il le veut, son téléphone.
+demo-lend = Ben ne prête que son adresse.
+demo-reads = La boutique lit : { $address }
+demo-change = Ben déménage.
+demo-take-back = Ben reprend son adresse, puis déménage encore.
+demo-purged = La boutique ne reçoit plus rien, et dit avoir supprimé sa copie.
+demo-verify = Chacun en garde un historique complet et signé.
+demo-import = Ana importe un an de paiements et ses factures, puis écrit à une entreprise.
+demo-offers = Elle demande un devis à deux fournisseurs d’électricité, qui répondent.
+demo-counter = Elle scanne le code du comptoir. La demande de la boutique l’attend.
+
+## La fin.
+
+demo-your-turn = À vous : ouvrez les deux liens, prêtez l’adresse d’Ana, et regardez la boutique.
+demo-page-ana = La page d’Ana :
+demo-page-shop = La page de la boutique :
+demo-stays = Appuyez sur Ctrl-C pour arrêter la démonstration et supprimer ses données.
+demo-kept = Pour arrêter la démonstration et supprimer ses données : { $stop }
+demo-ended = Tout a fonctionné. Pour essayer dans votre navigateur : allod demo --keep
+
+## Le monde fictif.
+
+demo-shop = Épicerie du Coin
+demo-reason = Nous livrons à vélo le mardi et le vendredi.
+demo-quote-request = Une électricité moins chère
+demo-tariff-current = Tarif de base
+demo-tariff-fixed = Prix fixe deux ans
+demo-tariff-green = Tout vert
+
+## Aide.
+
+help-demo = Fait essayer Allod avec un foyer et une boutique fictifs
+help-demo-keep = Laisser la démonstration tourner en arrière-plan
+help-demo-more = Dans un terminal, la démonstration donne un lien vers la page d’Ana et un vers celle de la boutique, puis tourne jusqu’à Ctrl-C. Sans terminal, ou avec --json, elle vérifie seulement chaque étape. Elle n’ouvre jamais vos propres données.
+help-demo-host = Fait tourner les personnes et les entreprises d’une démonstration

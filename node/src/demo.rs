@@ -1,0 +1,115 @@
+//! The process that hosts the nodes of `allod demo`.
+//!
+//! Only here does a node become a demo's, with lasting links to its page and a [`Fence`] around its API. The host makes
+//! every home itself, in a new temporary folder, and stores nothing that marks it. So no setting or option can run a
+//! real home in this way.
+
+mod fence;
+
+use std::{
+    io::{self, BufRead},
+    path::Path,
+};
+
+use allod_cli::{
+    demo::{Actor, HostJson, KEEP, PagesJson},
+    terminal::{
+        error::{CliError, Done},
+        screen::{lang, print_json},
+    },
+};
+use allod_core::failure::Failure;
+use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
+use allod_page::{Computer, framework::Page};
+use allod_platform::signals::{Farewell, Signals};
+use futures::future::join_all;
+use strum::IntoEnumIterator;
+use tokio::sync::watch;
+
+pub use self::fence::Fence;
+use crate::run::{Daemon, Parts};
+
+/// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends without keeping them. Then
+/// it removes their homes.
+pub async fn host() -> Done {
+    logging::start();
+    allod_daemon::hardening::harden()?;
+    // A signal that comes while the nodes start must not leave their folder behind.
+    let signals = Signals::listen().map_err(CliError::internal)?;
+    let folder = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(CliError::internal)?;
+
+    let fence = Fence::default();
+    let mut daemons = Vec::new();
+    for actor in Actor::iter() {
+        daemons.push((actor, start_node(actor, folder.path(), &fence).await?));
+    }
+    let pages = PagesJson { ana: link_of(Actor::Ana, &daemons).await?, shop: link_of(Actor::Shop, &daemons).await? };
+
+    let ending = watch::Sender::new(false);
+    if print_json(&HostJson { folder: folder.path().to_owned(), pages }).is_err() {
+        ending.send_replace(true);
+    }
+    end_with_stdin(ending.clone());
+    end_with_signal(signals, ending.clone());
+
+    let outcomes = join_all(daemons.into_iter().map(|(_, daemon)| run_until_ending(daemon, &ending))).await;
+    Ok(outcomes.into_iter().collect::<Result<(), Failure>>()?)
+}
+
+/// Makes a home without a passphrase, and starts its node on loopback.
+async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon, Failure> {
+    let home = actor.home_in(folder);
+    let options = InitOptions { home: home.clone(), name: actor.name(), kind: actor.kind(), passphrase: None };
+    allod_home::init(options, |_| Ok::<(), Failure>(()))?;
+
+    let daemon = Daemon::start(Parts {
+        page: Some(Page::of_demo(&home, lang(), &Computer)),
+        fence: Some(fence.clone()),
+        home,
+        listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
+        announce: Vec::new(),
+        gateway: Default::default(),
+        passphrase: PassphraseSources { file: None, prompt: None },
+        locked: false,
+        standby: false,
+        waits: None,
+        make_opener: Box::new(allod_daemon::engine::make_opener),
+    })
+    .await?;
+    fence.admit(daemon.node().listening());
+    Ok(daemon)
+}
+
+async fn link_of(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
+    let (_, daemon) = daemons.iter().find(|(actor, _)| *actor == wanted).expect("each actor has a node");
+    daemon.page.demo_link().await
+}
+
+/// Ends the demo when stdin closes before the line [`KEEP`].
+fn end_with_stdin(ending: watch::Sender<bool>) {
+    // This is no task of the runtime, which would wait for it at the end.
+    std::thread::spawn(move || {
+        let is_kept = io::stdin().lock().lines().map_while(Result::ok).any(|line| line == KEEP);
+        if !is_kept {
+            ending.send_replace(true);
+        }
+    });
+}
+
+fn end_with_signal(mut signals: Signals, ending: watch::Sender<bool>) {
+    tokio::spawn(async move {
+        signals.next().await;
+        ending.send_replace(true);
+    });
+}
+
+/// Runs a node until the demo ends. If the node ends first, so does the demo.
+async fn run_until_ending(daemon: Daemon, ending: &watch::Sender<bool>) -> Result<(), Failure> {
+    let told = async {
+        allod_core::system::reached(ending.subscribe()).await;
+        Farewell::Asked
+    };
+    let outcome = daemon.until(told).await;
+    ending.send_replace(true);
+    outcome.map(drop)
+}

@@ -1,0 +1,87 @@
+//! Keeps a demo's node from contacting anybody, and from setting up anything that would outlast the demo.
+//!
+//! The page and the commands both go through the control API, so its routes are the one place to refuse these.
+
+use std::sync::{Arc, Mutex};
+
+use allod_api::{
+    AcceptInvitation, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain, FindMailServers, LetOthersReach,
+    OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode, Route, ScheduleBackups, SetMarketBackup, SetMirror,
+    SetReach, Unsubscribe, UpdateDirectory,
+};
+use allod_app::server::{ApiError, input::Whole};
+use allod_core::{failure::NodeRefusal, system::locked};
+use allod_protocol::peer::pairing::invitation::read_invitation;
+use axum::{
+    Router,
+    extract::{MatchedPath, Request, State},
+    middleware::{self, Next},
+    response::Response,
+};
+
+/// The operations that reach the network beyond loopback, or write outside the home.
+const REFUSED: [Route; 17] = [
+    AddMailbox::ROUTE,
+    AddMarket::ROUTE,
+    AddSystem::ROUTE,
+    ChangeWebhook::ROUTE,
+    CheckDomain::ROUTE,
+    FindMailServers::ROUTE,
+    LetOthersReach::ROUTE,
+    OpenStaffPage::ROUTE,
+    ProveDomain::ROUTE,
+    ReportMove::ROUTE,
+    RetryCode::ROUTE,
+    ScheduleBackups::ROUTE,
+    SetMarketBackup::ROUTE,
+    SetMirror::ROUTE,
+    SetReach::ROUTE,
+    Unsubscribe::ROUTE,
+    UpdateDirectory::ROUTE,
+];
+
+/// The fence that all nodes of one demo share.
+#[derive(Clone, Default)]
+pub struct Fence {
+    /// The multiaddrs at which they listen.
+    inside: Arc<Mutex<Vec<String>>>,
+}
+
+impl Fence {
+    /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
+    pub fn admit(&self, addresses: Vec<String>) {
+        locked(&self.inside).extend(addresses);
+    }
+
+    /// Puts the fence in front of all routes.
+    pub fn around(self, router: Router) -> Router {
+        router.layer(middleware::from_fn_with_state(self, check))
+    }
+
+    /// Whether a request to accept an invitation would contact somebody outside the demo.
+    fn leads_outside(&self, request: &Request) -> bool {
+        let body = request.extensions().get::<Whole>();
+        let Some(Ok(accept)) = body.map(|Whole(body)| serde_json::from_slice::<AcceptInvitation>(body)) else {
+            return true;
+        };
+        // The node itself says what is wrong with a text that is no invitation.
+        let Ok(invitation) = read_invitation(&accept.text) else { return false };
+
+        let inside = locked(&self.inside);
+        !invitation.named_boxes().is_empty() || invitation.addresses().iter().any(|address| !inside.contains(address))
+    }
+}
+
+async fn check(State(fence): State<Fence>, request: Request, next: Next) -> Result<Response, ApiError> {
+    let method = request.method().as_str();
+    let path = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    let is_refused = if AcceptInvitation::ROUTE.is(method, path) {
+        fence.leads_outside(&request)
+    } else {
+        REFUSED.iter().any(|route| route.is(method, path))
+    };
+    if is_refused {
+        return Err(NodeRefusal::NotInDemo {}.into());
+    }
+    Ok(next.run(request).await)
+}

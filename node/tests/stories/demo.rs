@@ -1,0 +1,114 @@
+//! The demo: what its world holds, what it refuses, and that nothing of it stays.
+
+use std::{
+    fs,
+    io::{BufRead, BufReader, Write},
+    path::Path,
+    process::Child,
+};
+
+use allod_harness::{Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, until};
+use pty_process::blocking::{Command, Pty};
+use serde_json::json;
+
+#[test]
+fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
+    let world = World::new(Engine::Sled);
+    let demo = Demo::start(&world, "en");
+    let Demo { ana, shop, .. } = &demo;
+
+    assert!(ana.items("payments --limit 1000").len() > 150);
+    assert_eq!(ana.items("insights renews").len(), 5);
+    assert_eq!(ana.items("bills").len(), 4);
+    assert_eq!(ana.items("rights")[0]["state"], "waiting");
+    assert_eq!(ana.items("asks --in")[0]["state"], "open");
+    assert_eq!(ana.items("loans"), [json!(null); 0]);
+    assert_eq!(shop.items("customers").len(), 4);
+    assert_eq!(shop.items("code").len(), 1);
+
+    for link in [&demo.ana_link, &demo.shop_link, &demo.ana_link] {
+        let mut tab = Http::entering(link);
+        for screen in ["/", "/settings", "/no-such-screen"] {
+            assert!(tab.get(screen).body.contains("This is a demo."), "{screen}");
+        }
+    }
+    let (anas_page, _) = demo.ana_link.rsplit_once('/').unwrap();
+    let (_, shops_ticket) = demo.shop_link.rsplit_once('/').unwrap();
+    assert_eq!(Http::entering(&format!("{anas_page}/{shops_ticket}")).get("/").status, 403);
+}
+
+#[test]
+fn a_demo_reaches_nobody_outside_itself() {
+    let world = World::new(Engine::Sled);
+    let demo = Demo::start(&world, "en");
+    let real = world.vendor("real");
+    let code = real.does("code add")["code"].take();
+    let folder = world.place().display();
+
+    for (node, line) in [
+        (&demo.ana, format!("pair {} --yes", code.as_str().unwrap())),
+        (&demo.ana, "market add https://market.example --yes".to_owned()),
+        (&demo.ana, format!("backups set {folder}")),
+        (&demo.shop, "domain prove shop.example".to_owned()),
+    ] {
+        assert!(node.refused(&line).message.contains("turned off in the demo"), "{line}");
+    }
+    for path in ["/v1/reachable", "/v1/reach", "/v1/staff-page", "/v1/directory", "/v1/mail/servers"] {
+        assert_eq!(request(&demo.shop, "POST", path, "{}").json()["error"]["id"], "node-not-in-demo", "{path}");
+    }
+    assert_eq!(real.items("peers"), [json!(null); 0]);
+    assert!(demo.shop.does("status")["listen"][0].as_str().unwrap().starts_with("/ip4/127.0.0.1/"));
+}
+
+#[test]
+fn without_a_terminal_it_ends_names_the_way_on_and_leaves_nothing() {
+    let world = World::new(Engine::Sled);
+    let mut command = world.nowhere("real").command(&["demo"]);
+    let said = Outcome::of(command.env("TMPDIR", world.place()), b"").good().said();
+
+    assert!(said.lines().count() <= 24 && said.trim_end().ends_with("allod demo --keep"), "{said}");
+    assert!(is_empty(world.place()));
+}
+
+#[test]
+fn at_a_terminal_it_runs_until_ctrl_c_and_leaves_nothing() {
+    let world = World::new(Engine::Sled);
+    let (terminal, mut demo, link) = at_a_terminal(world.place());
+    assert_eq!(Http::entering(&link).get("/").status, 200);
+
+    (&terminal).write_all(b"\x03").unwrap();
+    assert_eq!(demo.wait().unwrap().code(), Some(130));
+    assert!(is_empty(world.place()));
+}
+
+#[test]
+fn a_demo_that_is_killed_leaves_nothing() {
+    let world = World::new(Engine::Sled);
+    let (_terminal, mut demo, _) = at_a_terminal(world.place());
+    assert!(!is_empty(world.place()));
+
+    demo.kill().unwrap();
+    demo.wait().unwrap();
+    until("the folder is removed", 60, || is_empty(world.place()));
+}
+
+/// Starts the demo with this folder for all its files. Returns its terminal, its process, and the link to Ana's page.
+fn at_a_terminal(place: &Path) -> (Pty, Child, String) {
+    let (terminal, child_end) = pty_process::blocking::open().unwrap();
+    let command = Command::new(binary()).arg("demo").env_clear().env("TMPDIR", place).env("HOME", place);
+    let demo = command.spawn(child_end).unwrap();
+
+    let mut screen = String::new();
+    for line in BufReader::new(&terminal).lines().map_while(Result::ok) {
+        screen += &format!("{line}\n");
+        if line.contains("Ctrl-C") {
+            break;
+        }
+    }
+    let link = screen.split_whitespace().find(|word| word.starts_with("http://"));
+    (terminal, demo, link.unwrap_or_else(|| panic!("no link: {screen}")).to_owned())
+}
+
+fn is_empty(folder: &Path) -> bool {
+    fs::read_dir(folder).unwrap().next().is_none()
+}

@@ -1,0 +1,173 @@
+//! A newcomer's tour of the demo, with Ana's page and the shop's in two browsers. It also takes the guide's pictures.
+
+use allod_harness::{
+    Engine, World,
+    browser::{Browser, Habits},
+    demo::Demo,
+    until,
+};
+use jiff::ToSpan;
+
+use super::BUTTON;
+
+const ANA: &str = "Ana Martin";
+
+struct Tour {
+    ana: Browser,
+    shop: Browser,
+    demo: Demo,
+    _world: World,
+}
+
+#[test]
+fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english() {
+    tour(Habits::of(0), "en");
+}
+
+#[test]
+fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_french() {
+    tour(Habits { french: true, ..Habits::of(0) }, "fr");
+}
+
+fn tour(habits: Habits, lang: &str) {
+    let world = World::new(Engine::Sled);
+    let demo = Demo::start(&world, lang);
+    let [ana, shop] = [&demo.ana_link, &demo.shop_link].map(|link| {
+        let mut browser = Browser::start(world.place(), habits);
+        browser.audits = true;
+        browser.go(link);
+        browser
+    });
+
+    let tour = Tour { ana, shop, demo, _world: world };
+    tour.see_the_household();
+    tour.lend();
+    tour.change();
+    tour.take_back();
+    tour.see_the_shop();
+    tour.cancel_a_contract();
+    tour.choose_an_offer();
+    tour.plan_a_move();
+}
+
+impl Tour {
+    fn says(&self, english: &'static str, french: &'static str) -> &'static str {
+        if self.ana.habits.french { french } else { english }
+    }
+
+    fn see_the_household(&self) {
+        for (path, text, name) in [
+            ("/", "Plomberie Roux", "today"),
+            ("/import", "statement.csv", "import"),
+            ("/contracts", "Mistral Assurances", "contracts"),
+            ("/documents", "Plomberie Roux", "bills"),
+            ("/companies/Ondelle Energie", "79", "company"),
+        ] {
+            self.ana.go(path);
+            self.ana.awaits("main", text);
+            look(&self.ana, name);
+        }
+    }
+
+    /// She lends, and the shop's open screen says so. It then shows her address.
+    fn lend(&self) {
+        let Self { ana, shop, .. } = self;
+        ana.go("/");
+        ana.follow(".needs a.button[href^='/asks/']");
+        look(ana, "ask");
+        ana.follow("button.counts");
+
+        shop.awaits(".happened li:first-child", self.says("lent you", "vous a prêté"));
+        shop.follow(".happened li:first-child a");
+        shop.awaits("h1", ANA);
+        look(shop, "customer");
+        shop.follow("#lent button");
+        shop.awaits("main", "12 rue des Lilas");
+        look(shop, "lent");
+        self.await_uses(1);
+
+        ana.go(&format!("/companies/{}", self.says("Corner Shop", "Épicerie du Coin")));
+        ana.illustrate_readme(shop);
+    }
+
+    /// The shop's open screen shows the new street, and that counts as one more use.
+    fn change(&self) {
+        self.demo.ana.does("set 'contact/me/street=8 rue des Glycines'");
+        self.shop.awaits("main", "8 rue des Glycines");
+        self.await_uses(2);
+    }
+
+    /// The address leaves the shop's open screen.
+    fn take_back(&self) {
+        let Self { ana, shop, .. } = self;
+        ana.follow("a[href*='take-back'][href*=street]");
+        look(ana, "take-back");
+        ana.follow(BUTTON);
+        shop.until("!document.querySelector('main').textContent.includes('Glycines')");
+        shop.awaits("main", "Ana Martin");
+    }
+
+    fn see_the_shop(&self) {
+        let shop = &self.shop;
+        shop.go("/customers?q=lyon&purpose=DeliveryOfGoods");
+        shop.awaits("table", "48 allée des Tilleuls");
+        look(shop, "customers");
+
+        // The guide shows the form, since nobody could use the demo's code.
+        shop.go("/code/new");
+        shop.click("#address_needed");
+        shop.click("option[value=DeliveryOfGoods]");
+        look(shop, "code");
+    }
+
+    fn cancel_a_contract(&self) {
+        let ana = &self.ana;
+        ana.go("/companies/Telora Telecom");
+        ana.follow("a[href*=cancel]");
+        ana.follow("main button");
+        ana.fill("#number", "77-1042");
+        ana.fill("#email", "clients@telora.example");
+        ana.follow("form.part button");
+        ana.awaits("h1", self.says("Your letter to Telora", "Votre lettre à Telora"));
+        look(ana, "cancel-letter");
+    }
+
+    fn choose_an_offer(&self) {
+        let ana = &self.ana;
+        ana.go("/");
+        ana.follow(".needs a[href^='/buy/i-']");
+        assert_eq!(ana.texts(".offer").len(), 3);
+        look(ana, "offers");
+
+        ana.follow("a[href*=choose]");
+        ana.follow("form[action*=choose] button");
+        ana.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
+        look(ana, "offer-chosen");
+    }
+
+    fn plan_a_move(&self) {
+        let day = jiff::ZonedDateTime::now().date() + 33.days();
+        self.demo
+            .ana
+            .does(&format!("rights moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"));
+        self.ana.go("/move");
+        self.ana.awaits("#todo", "Mistral Assurances");
+        look(&self.ana, "move");
+    }
+
+    /// Waits until Ana has heard of exactly this many uses of her street.
+    fn await_uses(&self, count: u64) {
+        until("Ana hears of the use", 60, || {
+            let uses = self.demo.ana.items("used");
+            let of_street = uses.iter().filter(|line| line["path"] == "contact/me/street");
+            of_street.map(|line| line["count"].as_u64().unwrap()).sum::<u64>() == count
+        });
+    }
+}
+
+/// Checks a screen, which must say that it is a demo's.
+#[track_caller]
+fn look(browser: &Browser, name: &str) {
+    browser.find("aside.demo");
+    browser.look(&format!("demo-{name}"));
+}
