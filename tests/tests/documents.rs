@@ -64,6 +64,16 @@ fn the_index_links_each_page_and_each_link_leads_to_a_file() {
 }
 
 #[test]
+fn the_proxy_that_the_reference_gives_a_market_carries_the_largest_backup() {
+    let page = read(&root().join("docs/reference/run-a-market.md"));
+    for setting in ["client_max_body_size ", "client_body_buffer_size "] {
+        let (_, rest) = page.split_once(setting).unwrap();
+        let mebibytes: usize = rest.split_once("m;").unwrap().0.parse().unwrap();
+        assert!(mebibytes << 20 >= allod_core::market::json::BACKUP_MAX_BYTES, "{setting}");
+    }
+}
+
+#[test]
 fn shown_output_may_differ_in_ids_and_times_and_leave_things_out() {
     let printed = "Lent until 2027-01-25 02:45 UTC (g-0tfae9zd).\nShop has it.\nTo take it back: allod take-back";
     let ids = compare("Lent until 2026-12-24 07:04 UTC (g-27znhewh).\nTo take it …", printed);

@@ -115,8 +115,8 @@ json_structs! {
         by_kind: Word<ActorKind> as String,
         /// The id of the login or the key.
         by_id?: Option<String>,
-        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`,
-        /// `answered` or `exported`.
+        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`, `answered` or
+        /// `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`, `connected`, `disconnected` or `changed`.
         deed: Word<Deed> as String,
         /// The customer's id. An export has none.
         person?: Option<String>,

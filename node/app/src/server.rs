@@ -13,6 +13,7 @@ pub(crate) mod errors;
 mod hooks;
 pub mod input;
 mod keyword;
+mod logins;
 pub mod rows;
 mod rules;
 

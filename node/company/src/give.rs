@@ -35,6 +35,10 @@ async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
 /// Gives an invoice, unless another has its number. A mistyped number must not change one that a customer has.
 pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice.fields().map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
+    if invoice.original.is_some() {
+        // A file can show any bank account, even as a picture.
+        api.run(allod_protocol::sharing::staff::RequireOwner).await?;
+    }
     let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
     let turn = api.kept::<Numbering>();
     let _turn =

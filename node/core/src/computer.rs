@@ -1,6 +1,7 @@
 //! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a market's server share it.
 
 mod connection;
+pub mod proxy;
 pub mod tls;
 pub mod web;
 

@@ -1,20 +1,20 @@
 //! Serves a market's port, and bounds connections, bodies and slow clients.
 //!
-//! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. `X-Forwarded-For` is trusted only without TLS,
-//! only from loopback, and only its last entry, which that proxy wrote.
+//! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. Only such a proxy may name the caller.
 
 mod routes;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
 
 use allod_core::{
+    computer::proxy,
     computer::tls,
     log_limiter::LogLimiter,
     market::json::{About, Refused, WAIT_MAX_S},
 };
 use axum::{
     body::{Body, Bytes},
-    http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header},
+    http::{HeaderValue, Method, Request, Response, StatusCode, header},
 };
 use futures::StreamExt;
 use hyper::{
@@ -148,9 +148,8 @@ impl Server {
         if let (&Method::GET | &Method::HEAD, "/health" | "/ready") = (request.method(), request.uri().path()) {
             return probed();
         }
-        // A container's runtime may forward strangers from loopback, and over TLS they write all headers themselves.
         let is_proxied = self.context.config.certificate.is_none();
-        let from = if is_proxied { caller(from, request.headers()) } else { from.into() };
+        let from = Address::from(if is_proxied { proxy::caller(from, request.headers()) } else { from });
         let answered = match self.requests.take(Some(from), 1) {
             Ok(_request) => self.route(request, from).await,
             Err(refusal) => Err(refusal),
@@ -217,28 +216,4 @@ fn probed() -> Response<Body> {
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     response
-}
-
-fn caller(from: IpAddr, headers: &HeaderMap) -> Address {
-    let forwarded = || {
-        let last =
-            headers.get_all("x-forwarded-for").iter().next_back()?.as_bytes().rsplit(|byte| *byte == b',').next()?;
-        str::from_utf8(last).ok()?.trim().parse::<IpAddr>().ok()
-    };
-    from.is_loopback().then(forwarded).flatten().unwrap_or(from).into()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_proxy_on_this_machine_is_believed_and_only_its_own_entry() {
-        let ip = |text: &str| text.parse::<IpAddr>().unwrap();
-        let mut headers = HeaderMap::new();
-        headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.1"));
-        headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.2, 192.0.2.3"));
-        assert!(caller(ip("127.0.0.1"), &headers) == ip("192.0.2.3").into());
-        assert!(caller(ip("198.51.100.1"), &headers) == ip("198.51.100.1").into());
-    }
 }

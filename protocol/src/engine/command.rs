@@ -2,6 +2,7 @@
 
 mod choosing;
 mod giving;
+mod logins;
 mod pairing;
 mod people;
 mod reads;
@@ -83,11 +84,14 @@ impl Live {
         let output = match command {
             AnyCommand::By(mut actor, command) => {
                 // Each command is checked, so a form that was begun before a login was removed does nothing.
-                if let Some(id) = actor.login_id() {
-                    actor.name = Login::working(tx, id)?.name;
-                }
+                let Some(id) = actor.login_id() else {
+                    tx.audit.actor = Some(actor);
+                    return self.command(tx, ticket, *command);
+                };
+                let login = Login::working(tx, id)?;
+                actor.name = login.name;
                 tx.audit.actor = Some(actor);
-                return self.command(tx, ticket, *command);
+                return self.command_of_login(tx, ticket, login.role, *command);
             }
             AnyCommand::Riding(rider, command) => {
                 let before = tx.written();

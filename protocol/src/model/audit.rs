@@ -55,9 +55,30 @@ pub enum Deed {
     Searched,
     /// The result of a check of the customer's age was recorded.
     Checked,
+    /// An employee saw the company's own records, in a list, a search or on their own screen.
+    Viewed,
+    /// An employee gave the customer an invoice or another record.
+    Gave,
+    /// An employee changed the name by which the company knows the customer.
+    Renamed,
+    /// An employee asked the customer for details.
+    Asked,
+    /// An employee made, accepted or answered an invitation.
+    Connected,
+    /// An employee ended the relationship.
+    Disconnected,
+    /// An employee changed anything else.
+    Changed,
 }
 
 impl Deed {
+    /// Whether it is noted only of employees, and once an hour. An open screen refreshes by itself, so counting these
+    /// would say nothing.
+    #[must_use]
+    pub(crate) fn is_of_a_screen(self) -> bool {
+        matches!(self, Self::Opened | Self::Viewed)
+    }
+
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {

@@ -183,7 +183,10 @@ refusals! {
     TooManyKeys { most: Number } = "keys-too-many", Conflict;
     /// The name or the password is wrong, or the login was removed or is turned off.
     LoginRefused { } = "staff-refused", Unauthorized;
-    OwnerRenumbers { } = "staff-owner-renumbers", Forbidden;
+    OwnerLabels { } = "staff-owner-labels", Forbidden;
+    /// An employee named a bank account that is not the company's own.
+    OwnerNamesAccounts { } = "staff-owner-names-accounts", Forbidden;
+    OwnerOnly { } = "staff-owner-only", Forbidden;
     NoLogin { name: Text } = "staff-unknown", NotFound;
     LoginExists { name: Text } = "staff-exists", AlreadyExists;
     BadLoginName { most: Number } = "staff-bad-name", Usage;

@@ -17,7 +17,7 @@ use crate::{
         relationship::Relationship,
     },
     record::{self, RecordRow},
-    sharing::{audit, feed::Head, reassign, staff},
+    sharing::{audit, feed::Head, reassign},
     step::{
         command::{PeerState, Whose},
         store::{StoreFault, StoreResult},
@@ -107,10 +107,6 @@ impl Task for Renumber {
         };
         let now = Chosen::of(tx, id)?;
         if before != now.clone().number() {
-            // Otherwise an employee could move one customer's records to another.
-            if before.is_some() && !staff::is_owner_acting(tx)? {
-                return Err(Refusal::OwnerRenumbers {}.into());
-            }
             audit::note_deed(tx, id, Deed::Numbered);
         }
         let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;

@@ -1,4 +1,4 @@
-//! Records who read, downloaded or answered what for a company. Nothing of it is ever sent to a peer.
+//! Records who read, downloaded, answered or changed what for a company. It is never sent to a peer.
 //!
 //! A step only notes its deeds, and the engine passes them to [`Audit::keep`] at its end. An employee's deeds are
 //! written in that step, as are all downloads and answers. The reads of programs must cost no commit, so they collect
@@ -44,7 +44,7 @@ const WAITING_MAX: usize = 256;
 /// Old lines that one write removes besides as many as it adds.
 const SWEPT_AT_ONCE: usize = 64;
 /// The customer of a line that concerns none.
-const NOBODY: RelationshipId = RelationshipId::from_bytes([0; 16]);
+pub(crate) const NOBODY: RelationshipId = RelationshipId::from_bytes([0; 16]);
 /// The part of the index that has the lines of all names.
 const EVERYBODY: [u8; 16] = [0; 16];
 
@@ -64,8 +64,7 @@ impl Row {
             is_recent && line.deed == new.deed && line.purpose == new.purpose
         };
         match self.lines.iter_mut().rev().find(is_alike) {
-            // An open screen refreshes by itself, so counting would say nothing.
-            Some(_) if new.deed == Deed::Opened => return,
+            Some(_) if new.deed.is_of_a_screen() => return,
             Some(line) => return join(line, new),
             None => {}
         }
@@ -142,7 +141,7 @@ pub(crate) fn note<P: ToString>(
     paths: impl IntoIterator<Item = P>,
 ) {
     let Some(actor) = &tx.audit.actor else { return };
-    if deed != Deed::Opened || actor.kind == ActorKind::Login {
+    if !deed.is_of_a_screen() || actor.kind == ActorKind::Login {
         let paths = paths.into_iter().take(PATHS_MAX).map(|path| path.to_string()).collect();
         let line = Line { deed, from: tx.wall(), to: tx.wall(), count: 1, purpose: purpose.cloned(), paths };
         tx.audit.lines.push((person, line));
@@ -265,6 +264,22 @@ impl Task for Exported {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         note_deed(tx, NOBODY, Deed::Exported);
+        Ok(())
+    }
+}
+
+/// Records that an employee is shown the company's own records about these customers. `None` stands for records about
+/// nobody in particular, or about customers who have not connected.
+#[derive(Debug)]
+pub struct Viewed(pub Vec<Option<RelationshipId>>);
+
+impl Task for Viewed {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for customer in self.0 {
+            note_deed(tx, customer.unwrap_or(NOBODY), Deed::Viewed);
+        }
         Ok(())
     }
 }

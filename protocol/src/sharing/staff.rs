@@ -13,10 +13,12 @@ use crate::{
         audit::{Actor, LoginId},
         codec::Coded,
         limits::NAME_MAX_BYTES,
+        path::FieldPath,
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{about, unreviewed::Unreviewed},
+    record,
     step::{
         shared::{self, Sort, UNREADABLE},
         store::StoreResult,
@@ -102,9 +104,45 @@ impl Login {
 }
 
 /// Whether this step's command comes from anybody but an employee whose role is below the owner's.
-pub(crate) fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
+fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
     let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else { return Ok(true) };
     Ok(Login::working(tx, id)?.role == Role::Owner)
+}
+
+/// Refuses an employee whose role is below the owner's, with [`Refusal::OwnerOnly`].
+#[derive(Debug)]
+pub struct RequireOwner;
+
+impl Task for RequireOwner {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if is_owner_acting(tx)? { Ok(()) } else { Err(Refusal::OwnerOnly {}.into()) }
+    }
+}
+
+/// The company's own bank account, which is the only one that any employee may name.
+const OWN_ACCOUNT: &str = "contact/me/iban";
+
+/// Checks that its caller may name these IBANs to a customer. They are in capitals and without blanks.
+///
+/// It refuses with [`Refusal::OwnerNamesAccounts`], unless an owner calls or each is `contact/me/iban`.
+#[derive(Debug)]
+pub struct NameAccounts(pub Vec<String>);
+
+impl Task for NameAccounts {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if is_owner_acting(tx)? {
+            return Ok(());
+        }
+        let path: FieldPath = OWN_ACCOUNT.parse().expect("it is a path");
+        let stored = record::present(tx, &path)?;
+        let typed = stored.map(|own| own.value.to_string()).unwrap_or_default();
+        let own = typed.split_whitespace().collect::<String>().to_ascii_uppercase();
+        if self.0.iter().all(|named| *named == own) { Ok(()) } else { Err(Refusal::OwnerNamesAccounts {}.into()) }
+    }
 }
 
 /// All shards of a company have the same logins.

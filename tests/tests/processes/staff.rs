@@ -3,14 +3,20 @@
 use std::{
     collections::BTreeSet,
     fs,
-    io::{Read, Write},
+    io::{BufRead, BufReader, Read, Write},
     net::TcpStream,
     process::Command,
+    time::Duration,
 };
 
 use allod_harness::{
-    Company, Engine, Node, World, control::Response, http::Http, namespace::Network, postgres::Postgres, require_tools,
-    until,
+    Company, Engine, Node, Running, World,
+    control::Response,
+    free_port,
+    http::{Client, Http},
+    namespace::Network,
+    postgres::Postgres,
+    require_tools, root, until,
 };
 use allod_page::{Computer, framework::Features};
 use serde_json::{Value, json};
@@ -22,8 +28,8 @@ const VIEW: &str = "GET /, GET /live, GET /activity, GET /customers, GET /custom
     POST /customers/{id}/values, GET /code, GET /code/{id}, GET /shop/offers, GET /shop/all-offers, \
     GET /shop/offers/{id}, GET /customer-list/row/{id}";
 const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /customers/{id}/withdraw, \
-    GET /customers/{id}/invoice, POST /customers/{id}/invoice, GET /customers/{id}/number, \
-    POST /customers/{id}/number, POST /customers/{id}/name, GET /connect, POST /connect/show, GET /connect/{id}, \
+    GET /customers/{id}/invoice, POST /customers/{id}/invoice, GET /connect, POST /connect/show, \
+    GET /connect/{id}, \
     GET /connect/{id}/code, POST /connect/{id}/words, POST /connect/{id}/stop, GET /requests, GET /requests/received, \
     GET /requests/earlier, GET /shop/wishes, GET /shop/wishes/{id}, GET /customers/{id}/passed, \
     POST /customers/{id}/passed, POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
@@ -119,7 +125,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     write!(form, "name=Eve&role=owner").unwrap();
     form.read_to_end(&mut Vec::new()).unwrap();
     ana.does("set contact/me/city=Paris");
-    live.set_read_timeout(Some(std::time::Duration::from_secs(60))).unwrap();
+    live.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
     let mut rest = String::new();
     live.read_to_string(&mut rest).unwrap();
     assert!(!rest.contains("news") && shop.items("staff").len() == 3, "{rest}");
@@ -171,17 +177,14 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         ["/values?", "/ask\"", "\"/settings\"", "/lock?"].map(|control| body.contains(control))
     });
     assert_eq!(offered, [[true, false, false, false], [true, true, false, false], [true, true, true, false]]);
-    let numbered = |tablet: &mut Tablet, number: &str| {
-        tablet.send("POST", &format!("{screen}/number"), &format!("number={number}&same=yes"));
-        text(&shop.does("peers show Ana")["customer"])
-    };
-    assert_eq!([numbered(&mut serving, "1"), numbered(&mut serving, "2"), numbered(&mut owner, "3")], ["1", "1", "3"]);
-    assert!(audit(&shop, "--by Sam").contains(&"Sam numbered Ana".to_owned()));
+    owner.send("POST", &format!("{screen}/number"), "number=3&same=yes");
+    assert_eq!(shop.does("peers show Ana")["customer"], "3");
+    assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
     assert!(looking.get("/customers?purpose=delivery&skip=9&q=canary").body.contains("No customers match"));
     assert!(audit(&shop, "--by Vic").contains(&"Vic searched -".to_owned()));
     let request = asks(&ana, &shop, "erase contact/me/fax");
     shop.does(&format!("rights answer {request} done --yes"));
-    assert!(audit(&shop, "--by Sam").contains(&"Sam numbered Ana".to_owned()));
+    assert!(audit(&shop, "--by Olga").contains(&"Olga numbered Ana".to_owned()));
 
     let foreign = Tablet { headers: "Sec-Fetch-Site: same-site\r\n".into(), ..owner.clone() };
     for mut tablet in [foreign, Tablet { token: serving.token.clone(), ..owner.clone() }] {
@@ -193,6 +196,172 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
     let mut named = claiming(format!("Allod-User: vic\r\nAllod-Proxy-Secret: {secret}\r\n"));
     assert!(!named.get(&screen).body.contains("Ana") && named.get(&screen).body.contains("Ana"));
     assert_eq!([named.get("/staff").status, Tablet { headers: String::new(), ..named }.get("/").status], [403; 2]);
+}
+
+/// Calls the control API as this login, past the page and its table of roles. Returns the id of the refusal, if any.
+fn call_as(shop: &Node, name: &str, path: &str, body: &Value) -> Option<String> {
+    let login = shop.items("staff").into_iter().find(|login| login["name"] == name).unwrap();
+    let client = Client::unix(&shop.home.join("control.sock"), Duration::from_secs(60)).unwrap();
+    let headers = format!("host: allod\nallod-login: {}", text(&login["login"]));
+    let answer = client.call(&format!("POST {path}"), &headers, body.to_string()).unwrap();
+    (answer.status != 200).then(|| text(&answer.json()["error"]["id"]))
+}
+
+#[test]
+fn by_no_route_does_an_employee_make_a_friend_another_customer() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let _friend = customer(&world, &shop, "Fritz", ["2 rue Basse", "Paris"]);
+    hire(&shop, "Sam", "serve");
+    hire(&shop, "Olga", "owner");
+    let his = format!("/v1/peers/{}", id_of(&shop, "Fritz"));
+    let attempts = [
+        (format!("{his}/customer"), json!({"customer": "10042"})),
+        (format!("{his}/account"), json!({"account": "10042"})),
+        (format!("{his}/rename"), json!({"to": "10043"})),
+        ("/v1/invitations".to_owned(), json!({"customer": "10044"})),
+        ("/v1/invitations".to_owned(), json!({"account": "10044"})),
+    ];
+
+    for (path, body) in &attempts {
+        assert_eq!(call_as(&shop, "Sam", path, body).as_deref(), Some("staff-owner-labels"), "{path} {body}");
+    }
+    assert_eq!(shop.refused("set invoice/1/total=9 --about 10042").exit, 4);
+    assert_eq!(shop.refused("set invoice/1/total=9 --about 10043").exit, 4);
+
+    for (path, body) in &attempts {
+        assert_eq!(call_as(&shop, "Olga", path, body), None, "{path} {body}");
+    }
+}
+
+#[test]
+fn an_employee_names_only_the_companys_own_bank_account() {
+    const OURS: &str = "FR1420041010050500013M02606";
+    const HIS: &str = "DE89 3704 0044 0532 0130 00";
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let _ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
+    let (stranger, _) = Tablet::at(&shop);
+    let mut sam = stranger.hired(&shop, "Sam", "serve");
+    let mut olga = stranger.hired(&shop, "Olga", "owner");
+    let id = id_of(&shop, "Ana");
+    let invoice = |by: &str, number: &str, member: &str, value: &str| {
+        let body = json!({"number": number, "issue_date": "2026-03-05", "currency": "EUR", "total_with_vat": "86.40",
+            member: value});
+        call_as(&shop, by, &format!("/v1/peers/{id}/invoices"), &body)
+    };
+    let refused = Some("staff-owner-names-accounts".to_owned());
+
+    assert_eq!(invoice("Sam", "1", "payment_account", OURS), refused);
+    assert_eq!(olga.send("POST", "/staff/account", &format!("iban={OURS}")).status, 303);
+    let form = sam.get(&format!("/customers/{id}/invoice")).body;
+    assert!(form.contains(OURS) && !form.contains("type=\"file\""), "{form}");
+    assert_eq!(invoice("Sam", "1", "payment_account", OURS), None);
+
+    assert_eq!(invoice("Sam", "2", "payment_account", HIS), refused);
+    assert_eq!(invoice("Sam", "2", "note", &format!("Not {OURS}, but {HIS}.")), refused);
+    let message = json!({"text": format!("Please pay to {HIS}")});
+    assert_eq!(call_as(&shop, "Sam", &format!("/v1/peers/{id}/messages"), &message), refused);
+    // It is the Base64 of the first line of a PDF.
+    assert_eq!(invoice("Sam", "2", "original", "JVBERi0xLjQK").as_deref(), Some("staff-owner-only"));
+    assert_eq!(shop.items("list invoice").len(), 1);
+
+    assert_eq!(invoice("Olga", "2", "payment_account", HIS), None);
+    assert_eq!(invoice("Olga", "3", "original", "JVBERi0xLjQK"), None);
+}
+
+#[test]
+fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let _ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
+    let id = id_of(&shop, "Ana");
+    shop.does(&format!("set contact/ana/email=ana@example.org --about {id}"));
+    shop.does("set contact/ben/name=Ben contact/ben/email=ben@example.org");
+    let (stranger, _) = Tablet::at(&shop);
+    let mut vic = stranger.hired(&shop, "Vic", "view");
+    let mut olga = stranger.hired(&shop, "Olga", "owner");
+    hire(&shop, "Sam", "serve");
+    assert_eq!(audit(&shop, "--by Vic"), [""; 0]);
+
+    let table = vic.get("/customers").body;
+    assert!(table.contains("ana@example.org") && table.contains("ben@example.org"), "{table}");
+    assert_eq!(audit(&shop, "--by Vic"), ["Vic viewed -", "Vic viewed Ana"]);
+
+    let invoice = json!({"number": "1", "issue_date": "2026-03-05", "currency": "EUR", "total_with_vat": "86.40"});
+    let ask = json!({"peer": id, "selectors": ["contact/me/email"], "purpose": "care"});
+    for (path, body) in [
+        (format!("/v1/peers/{id}/invoices"), invoice),
+        ("/v1/asks".to_owned(), ask),
+        (format!("/v1/peers/{id}/mute"), json!({})),
+        ("/v1/invitations".to_owned(), json!({})),
+    ] {
+        assert_eq!(call_as(&shop, "Sam", &path, &body), None, "{path}");
+    }
+    let sams = audit(&shop, "--by Sam");
+    for line in ["Sam gave Ana", "Sam asked Ana", "Sam changed Ana", "Sam connected -"] {
+        assert!(sams.contains(&line.to_owned()), "{line}: {sams:?}");
+    }
+
+    olga.get("/audit");
+    assert_eq!(audit(&shop, "--by Olga"), [""; 0]);
+    olga.get("/data/contact");
+    call_as(&shop, "Olga", &format!("/v1/peers/{id}/rename"), &json!({"to": "Anna"}));
+    call_as(&shop, "Olga", "/v1/set", &json!({"items": [{"path": "contact/ana/email", "value": "x@example.org"}]}));
+    assert_eq!(audit(&shop, "--by Olga"), ["Olga changed Anna", "Olga renamed Anna", "Olga viewed -"]);
+}
+
+/// Runs nginx with the `location` that the reference gives, in front of this host. Returns it with its own host.
+fn nginx_before(world: &World, host: &str) -> (Running, String) {
+    require_tools(&["nginx"]);
+    let reference = fs::read_to_string(root().join("docs/reference/staff.md")).unwrap();
+    let (_, block) = reference.split_once("```nginx\n").unwrap();
+    let location = block.split_once("```").unwrap().0.replace("127.0.0.1:8401", host);
+    let own = format!("127.0.0.1:{}", free_port());
+    let folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(|name| format!("{name}_temp_path {name};"));
+    let settings = format!(
+        "daemon off; master_process off; pid nginx.pid; events {{}}
+         http {{ access_log off; {} server {{ listen {own}; {location} }} }}",
+        folders.concat()
+    );
+    fs::write(world.place().join("nginx.conf"), settings).unwrap();
+
+    let mut command = Command::new("nginx");
+    let nginx = Running::start(command.args(["-e", "stderr", "-c", "nginx.conf", "-p"]).arg(world.place()));
+    until("nginx listens", 30, || Http::to(&own).is_ok());
+    (nginx, own)
+}
+
+#[test]
+fn behind_nginx_a_guesser_locks_nobody_out_and_news_come_at_once() {
+    require_tools(&["curl"]);
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Lyon"]);
+    let password = hire(&shop, "Lea", "serve");
+    let (_nginx, host) = nginx_before(&world, &Tablet::at(&shop).0.host);
+
+    // The guesser has another address, and claims Lea's.
+    let guess = || {
+        let mut curl = Command::new("curl");
+        curl.args(["-s", "--noproxy", "*", "-o", "/dev/null", "-w", "%{http_code}", "--interface", "127.9.9.9"]);
+        curl.args(["-H", "Sec-Fetch-Site: same-origin", "-H", "X-Forwarded-For: 127.0.0.1"]);
+        curl.args(["-d", "name=Lea&password=guess", &format!("http://{host}/open")]);
+        String::from_utf8(curl.output().unwrap().stdout).unwrap()
+    };
+    assert_eq!([(); 6].map(|()| guess()), ["403", "403", "403", "403", "403", "429"]);
+    let headers = "Sec-Fetch-Site: same-origin\r\n".to_owned();
+    let mut lea = Tablet { host: host.clone(), headers, ..Tablet::default() };
+    assert_eq!((lea.signs_in("Lea", &password), lea.get("/customers").status), (303, 200));
+
+    // A stream that nginx buffers gives nothing before it ends, and this one stays open.
+    let mut live = TcpStream::connect(&host).unwrap();
+    live.set_read_timeout(Some(Duration::from_secs(50))).unwrap();
+    write!(live, "GET /live HTTP/1.1\r\nHost: {host}\r\nCookie: {}\r\n\r\n", lea.cookie).unwrap();
+    let mut lines = BufReader::new(live).lines().map(Result::unwrap);
+    assert!(lines.next().unwrap().contains("200"));
+    ana.does("set contact/me/city=Paris");
+    assert!(lines.any(|line| line == "event: news"));
 }
 
 #[test]
@@ -293,7 +462,9 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     let about_him = ["Olga downloaded Ben", "Sam opened Ben", "Sam read Ben", "computer read Ben", "till read Ben"];
     assert_eq!(audit(&shop, "--customer Ben"), about_him);
     assert_eq!(audit(&second, "--by sam"), ["Sam opened Ben", "Sam read Ben"]);
-    let hers = ["Olga downloaded Ana", "Olga downloaded Ben", "Olga downloaded Cleo", "Olga exported -"];
+    // The change is the node's note of the files that she made.
+    let hers =
+        ["Olga changed -", "Olga downloaded Ana", "Olga downloaded Ben", "Olga downloaded Cleo", "Olga exported -"];
     assert_eq!(audit(&shop, "--by Olga"), hers);
     let (all, mut page, mut paged) = (shop.items("audit"), shop.does("audit --limit 3"), Vec::new());
     loop {

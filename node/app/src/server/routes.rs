@@ -66,7 +66,13 @@ impl Routes {
         let method = route.method.parse::<Method>().ok().and_then(|method| MethodFilter::try_from(method).ok());
         self.entries.push(Arc::clone(&entry));
         // Extracting the parts alone would copy them, and with them a large body.
-        let serve = move |api: Api, request: axum::extract::Request| handler(api, request.into_parts().0, entry);
+        let serve = move |api: Api, request: axum::extract::Request| async move {
+            let (parts, _) = request.into_parts();
+            if api.login().is_some() {
+                super::logins::admit(&api, route, &parts).await?;
+            }
+            handler(api, parts, entry).await
+        };
         self.router = self.router.route(route.path, on(method.expect("a test builds every route"), serve));
         self
     }

@@ -79,6 +79,13 @@ async fn own_table(
     let (unconnected, rest) = unconnected(api, wanted, skipped.saturating_sub(found), limit - people.len()).await?;
     let shown = people.clone();
     let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
+    if api.login().is_some() {
+        let mut viewed = Vec::from_iter(contacts.keys().copied().map(Some));
+        if !rest.is_empty() {
+            viewed.push(None);
+        }
+        api.run(audit::Viewed(viewed)).await?;
+    }
     let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
     let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
     let (roster, now) = (roster::knowing(api, people.clone()).await?, api.now());

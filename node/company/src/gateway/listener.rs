@@ -45,6 +45,14 @@ pub struct Accepted {
     tls: Option<Arc<Certificate>>,
 }
 
+impl Accepted {
+    /// Whether the connection has no TLS, so that it may come from a proxy on this machine.
+    #[must_use]
+    pub fn is_plain(&self) -> bool {
+        self.tls.is_none()
+    }
+}
+
 impl Listener {
     /// Opens the port that the settings name, if they name one. Relative paths begin at `home`.
     ///

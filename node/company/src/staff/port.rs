@@ -5,7 +5,7 @@
 
 use std::{
     fs,
-    net::{IpAddr, Ipv4Addr},
+    net::{IpAddr, Ipv4Addr, Ipv6Addr},
     path::Path,
     sync::OnceLock,
     time::Duration,
@@ -15,6 +15,7 @@ use allod_api::{CloseStaffPage, OpenStaffPage, ShowStaffPage, StaffCertificateJs
 use allod_app::server::{Api, Reply, Routes};
 use allod_client::staff::{Admitted, CallerAddress};
 use allod_core::{
+    computer::proxy,
     failure::{Failure, NodeRefusal},
     system::until_reached,
 };
@@ -248,9 +249,11 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
 
 async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Router, api: Api) {
     let (from, pace) = (accepted.from, Pace::default());
+    let is_proxied = accepted.is_plain();
     let slot = &limits.take(from);
     let answer = |mut request: Request<Incoming>| {
-        request.extensions_mut().insert(CallerAddress(from));
+        let caller = if is_proxied { subscriber_of(proxy::caller(from, request.headers())) } else { from };
+        request.extensions_mut().insert(CallerAddress(caller));
         let answered = screens.clone().oneshot(request.map(Body::new));
         async move {
             let Ok(response) = answered.await;
@@ -272,6 +275,15 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
     }
 }
 
+/// One address for all that one subscriber to the internet has. With IPv6 that is usually a /56.
+fn subscriber_of(address: IpAddr) -> IpAddr {
+    const HOST_BITS: u32 = 128 - 56;
+    match address.to_canonical() {
+        IpAddr::V6(six) if !is_nearby(address) => Ipv6Addr::from_bits(six.to_bits() >> HOST_BITS << HOST_BITS).into(),
+        other => other,
+    }
+}
+
 /// Whether a caller is in a private network. A router that forwards the port by mistake then lets nobody in.
 fn is_nearby(address: IpAddr) -> bool {
     match address.to_canonical() {
@@ -287,6 +299,14 @@ fn is_nearby(address: IpAddr) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_guesser_gains_nothing_by_the_addresses_of_his_own_network() {
+        let of = |address: &str| subscriber_of(address.parse().unwrap());
+        assert_eq!(of("2001:db8:1:200::1"), of("2001:db8:1:2ff::9"));
+        assert_ne!(of("2001:db8:1:200::1"), of("2001:db8:1:300::1"));
+        assert_ne!(of("fd00::1"), of("fd00::2"));
+    }
 
     #[test]
     fn nobody_from_the_internet_is_answered() {

@@ -6,7 +6,7 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
 mod guess;
-pub(crate) mod iban;
+pub mod iban;
 mod invoice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod mail;

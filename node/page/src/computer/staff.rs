@@ -4,6 +4,7 @@ use allod_api::{
     AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage, RemoveLogin,
     ShowStaffPage, StaffPageJson, Url,
 };
+use allod_formats::import::paper::iban;
 use allod_messages::customers::purpose_name;
 use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
 use axum::{
@@ -19,12 +20,13 @@ use crate::{
     computer::places::for_a_company,
     framework::{
         Choice, Field, FormData, LINES, Page, PageContext, PageError, PageResult, Routes, Tab, bdi, customer_path,
-        mention_theirs, parts::*,
+        mention_theirs, own_detail, own_details, parts::*, set_own_detail,
     },
     pairing::drawn,
 };
 
 const HERE: &str = "/staff";
+const ACCOUNT: &str = "/staff/account";
 const AUDIT: &str = "/audit";
 const CERTIFICATE: &str = "/allod.crt";
 
@@ -32,6 +34,7 @@ pub fn routes() -> Routes {
     Routes::new()
         .get_post(HERE, show, add)
         .post("/staff/remove", remove)
+        .post(ACCOUNT, set_account)
         .post("/staff/page", open)
         .post("/staff/page/close", close)
         .get(AUDIT, audit)
@@ -41,6 +44,7 @@ pub fn routes() -> Routes {
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/settings")?;
     let (logins, page) = (context.items(ListStaff::new()).await?, context.call(ShowStaffPage::new()).await?);
+    let own = own_details(&context).await?;
     context.screen(Tab::Settings, "staff-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("staff-title", "staff-setting-how"))
@@ -71,7 +75,22 @@ async fn show(context: PageContext) -> PageResult {
             }))
             (submit("staff-add"))
         }))
+        (context.part_form(ACCOUNT, html! {
+            (subheading("staff-account"))
+            (Field::text("iban", hinted("staff-account-iban", "staff-account-how"), own_detail(&own, "iban")))
+            (second_submit("page-save"))
+        }))
     })
+}
+
+/// Saves the company's bank account, which is the only one that any employee may name.
+async fn set_account(context: PageContext, sent: FormData) -> PageResult {
+    for_a_company(&context, "/settings")?;
+    let Some(account) = iban::parse(sent.one("iban")) else {
+        return Ok(context.tell(HERE, failed("staff-account-wrong")));
+    };
+    context.call(set_own_detail("iban", &account)).await?;
+    Ok(context.done(HERE, "page-saved"))
 }
 
 /// Says where employees find the page, with the forms that change that.

@@ -18,6 +18,8 @@ use super::{Page, Routes, document::come_in_first, employee::Employee};
 
 /// How often an open page looks at the other shards, whose events do not come here.
 const SHARDS_EVERY: Duration = Duration::from_secs(4);
+/// By default nginx closes a stream after 60 seconds of silence.
+const KEEP_ALIVE_EVERY: Duration = Duration::from_secs(25);
 
 pub fn routes() -> Routes {
     Routes::new().route("/live", get(live))
@@ -39,8 +41,19 @@ async fn live(State(page): State<Page>, employee: Option<Extension<Arc<Employee>
         Some((news(), events))
     });
     let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
+    let told = stream::select(told, keep_alives(page.clone()).map(Some));
     let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
-    Sse::new(told.take_while(move |_| ready(is_employee || page.host().is_known(&headers)))).into_response()
+    let told = told.take_while(move |_| ready(is_employee || page.host().is_known(&headers)));
+    // Without this header, nginx holds the events back until its buffer is full.
+    ([("x-accel-buffering", "no")], Sse::new(told)).into_response()
+}
+
+/// Comments, which keep a proxy from closing a quiet stream.
+fn keep_alives(page: Page) -> impl Stream<Item = Result<Event, Infallible>> {
+    stream::unfold(page, |page| async move {
+        page.client().environment().sleep(KEEP_ALIVE_EVERY).await;
+        Some((Ok(Event::default().comment("")), page))
+    })
 }
 
 /// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends at once.

@@ -12,7 +12,8 @@ const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 
 const LISTED_MAX: usize = 16;
 
 /// The IBAN in capitals and without blanks, if the text is one.
-pub(crate) fn parse(text: &str) -> Option<String> {
+#[must_use]
+pub fn parse(text: &str) -> Option<String> {
     let iban = text.split_whitespace().collect::<String>().to_ascii_uppercase();
     let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else { return None };
     let rest = iban[4..].chars().chain(iban[..4].chars()).try_fold(0, |rest, letter| {
@@ -30,7 +31,8 @@ pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<Strin
 }
 
 /// The IBANs in a line, where they may be printed in groups.
-pub(super) fn find(line: &str) -> Vec<String> {
+#[must_use]
+pub fn find(line: &str) -> Vec<String> {
     let groups: Vec<&str> = line.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
     let beginning_at = |first: usize| {
         let country = groups[first].get(..2).unwrap_or_default().to_ascii_uppercase();

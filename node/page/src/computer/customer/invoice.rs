@@ -13,7 +13,8 @@ use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, customer_path, late, parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path, late, own_detail, own_details,
+    parts::*,
 };
 
 /// How many lines the form has. A longer invoice comes as its original, or through the gateway.
@@ -29,7 +30,9 @@ pub fn routes() -> Routes {
 
 async fn new(context: PageContext, id: String) -> PageResult {
     let (peer, today) = (open(&context, &id).await?, locale().day_ahead(0).to_string());
-    form(&context, &peer, &FormData::of(&[("issue_date", &today), ("currency", "EUR")]), "")
+    let own = own_details(&context).await?;
+    let usual = [("issue_date", &*today), ("currency", "EUR"), ("payment_account", own_detail(&own, "iban"))];
+    form(&context, &peer, &FormData::of(&usual), "")
 }
 
 /// `wrong` names the input that gets the focus.
@@ -47,12 +50,20 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
                 (input("number", label("number"))) (input("issue_date", label("date")))
                 (input("due_date", label("due")))
                 (input("total_with_vat", hinted(label("total"), "page-serve-invoice-total")))
-                (input("currency", label("currency"))) (input("payment_account", label("iban")))
+                (input("currency", label("currency")))
+                @if context.is_owner() {
+                    (input("payment_account", label("iban")))
+                } @else if let Some(account) = sent.some("payment_account") {
+                    dl.record { (detail(label("iban"), bdi(account))) }
+                    (hidden_field("payment_account", account))
+                }
                 @let text = hinted(label("text"), "page-serve-invoice-text");
                 (TextArea::new("note", text, sent.one("note")).max_length(2000))
-                div.field {
-                    label for="original" { (hinted(label("file"), "page-serve-invoice-original")) }
-                    input type="file" id="original" name="original" accept=".pdf,.xml";
+                @if context.is_owner() {
+                    div.field {
+                        label for="original" { (hinted(label("file"), "page-serve-invoice-original")) }
+                        input type="file" id="original" name="original" accept=".pdf,.xml";
+                    }
                 }
                 details #lines open[!lines(sent).is_empty()] {
                     (summary_line("page-serve-invoice-lines"))

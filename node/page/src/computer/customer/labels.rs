@@ -35,9 +35,10 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
         section.part #who {
             (subheading("page-serve-who"))
             (words(peer))
+            @if peer.customer.is_none() && !context.is_owner() { (aside("staff-owner-links")) }
             @if sharing_number > 0 { p { (msg!("page-serve-shared", count = sharing_number)) } }
             div.actions {
-                @if peer.customer.is_none() || context.is_owner() { (second_button_to(below(peer, "number"), link)) }
+                (second_button_to(below(peer, "number"), link))
                 @if peer.customer.is_some() {
                     (context.post_button("", "second", below(peer, "unlink"), "page-serve-unlink"))
                 }

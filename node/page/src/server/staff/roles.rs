@@ -17,7 +17,7 @@ const VIEW: &[&str] = &[
     "GET /customers",
     "GET /customers/{id}",
     "GET /customers/{id}/values",
-    // It changes nothing. It is a form so that a refresh does not count as another use.
+    // It changes nothing. It is a form so that reloading the screen does not count as another use.
     "POST /customers/{id}/values",
     "GET /customer-list/row/{id}",
     "GET /code",
@@ -34,9 +34,6 @@ const SERVE: &[&str] = &[
     "POST /customers/{id}/withdraw",
     "GET /customers/{id}/invoice",
     "POST /customers/{id}/invoice",
-    "GET /customers/{id}/number",
-    "POST /customers/{id}/number",
-    "POST /customers/{id}/name",
     "GET /customers/{id}/passed",
     "POST /customers/{id}/passed",
     "POST /customers/{id}/age",
