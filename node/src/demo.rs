@@ -13,12 +13,9 @@ use std::{
 
 use allod_cli::{
     demo::{Actor, HostJson, KEEP, PagesJson},
-    terminal::{
-        error::{CliError, Done},
-        screen::{lang, print_json},
-    },
+    terminal::screen::{lang, print_json},
 };
-use allod_core::failure::Failure;
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
 use allod_page::{Computer, framework::Page};
 use allod_platform::signals::{Farewell, Signals};
@@ -31,12 +28,13 @@ use crate::run::{Daemon, Parts};
 
 /// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends without keeping them. Then
 /// it removes their homes.
-pub async fn host() -> Done {
+pub async fn host() -> Result<(), Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
     // A signal that comes while the nodes start must not leave their folder behind.
-    let signals = Signals::listen().map_err(CliError::internal)?;
-    let folder = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(CliError::internal)?;
+    let signals = Signals::listen().map_err(|error| NodeRefusal::Internal { what: error.to_string() })?;
+    let folder = tempfile::Builder::new().prefix("allod-demo-").tempdir();
+    let folder = folder.map_err(|error| Failure::io(&std::env::temp_dir(), &error))?;
 
     let fence = Fence::default();
     let mut daemons = Vec::new();
@@ -53,7 +51,7 @@ pub async fn host() -> Done {
     end_with_signal(signals, ending.clone());
 
     let outcomes = join_all(daemons.into_iter().map(|(_, daemon)| run_until_ending(daemon, &ending))).await;
-    Ok(outcomes.into_iter().collect::<Result<(), Failure>>()?)
+    outcomes.into_iter().collect()
 }
 
 /// Makes a home without a passphrase, and starts its node on loopback.

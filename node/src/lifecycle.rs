@@ -85,6 +85,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
         database_awaited_since: awaited.and_then(Time::unless_never),
         gateway: api.kept::<GatewayUrl>().0.get().cloned(),
+        demo: page_of(&api).host().is_demo(),
         last_problem,
     })
 }

@@ -18,13 +18,13 @@ use allod_cli::{
     },
 };
 use allod_client::{Client, letters};
-use allod_core::failure::NodeRefusal;
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::{import, text::plain_json};
 use allod_home::{
     config::{GatewaySettings, Settings},
     passphrase::PassphraseSources,
 };
-use allod_messages::{Lang, Messages};
+use allod_messages::{Lang, Messages, failure::error_json};
 use allod_person::companies;
 use allod_platform::{
     desktop, process,
@@ -159,6 +159,7 @@ fn start(typed: Vec<OsString>) -> Done {
         Feature::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
             let is_of_shard = Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
+            let has_parent = args.first_visit && is_json();
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             let farewell = farewell.map_err(|failure| match failure.id {
                 // The usual advice is a new home from a backup, which would stand outside the company.
@@ -173,9 +174,11 @@ fn start(typed: Vec<OsString>) -> Done {
                 // Another may be waiting for a database that hangs.
                 threads.shutdown_timeout(Duration::from_secs(1));
             }
-            match farewell? {
-                Farewell::Interrupted => Err(CliError::Interrupted),
-                Farewell::Asked | Farewell::Terminated => Ok(()),
+            match farewell {
+                Ok(Farewell::Interrupted) => Err(CliError::Interrupted),
+                Ok(Farewell::Asked | Farewell::Terminated) => Ok(()),
+                Err(failure) if has_parent => Err(report_to_parent(&failure)),
+                Err(failure) => Err(failure.into()),
             }
         }
         // So does a market. Its fetches of sellers' files are not waited for.
@@ -221,7 +224,7 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
     let threads = threads()?;
     let outcome = match args.action {
         Some(DemoAction::Customer { invitation }) => threads.block_on(demo::customer::run(session, invitation)),
-        Some(DemoAction::Host) => threads.block_on(crate::demo::host()),
+        Some(DemoAction::Host) => threads.block_on(crate::demo::host()).map_err(|failure| report_to_parent(&failure)),
         None => threads.block_on(async {
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::by_default() };
             tokio::select! {
@@ -235,6 +238,13 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
     sandbox::stop_all();
     threads.shutdown_background();
     outcome
+}
+
+/// Prints a failure for the command that started this process. With its id and facts, that command can tell it from
+/// others, and say it in the user's language.
+fn report_to_parent(failure: &Failure) -> CliError {
+    note(&serde_json::json!(error_json(failure)).to_string());
+    CliError::Reported(failure.code.exit())
 }
 
 /// Returns when a signal ends the command.

@@ -166,7 +166,10 @@ impl Daemon {
 
         let listen = allod_network::ports::servable(if listen.is_empty() { settings.listens() } else { listen });
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
-        let wanted = network_config(&settings, listen);
+        let mut wanted = network_config(&settings, listen);
+        if parts.fence.is_some() {
+            wanted.noise_prologue = Fence::NOISE_PROLOGUE;
+        }
         let background = Background::start()
             .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
         let (network, listen) = start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;

@@ -148,6 +148,8 @@ json_structs! {
         database_awaited_since?: Option<Time>,
         /// The URL at which a company's programs call, if there is one.
         gateway?: Option<String>,
+        /// Whether it is a node of `allod demo`, whose home is removed when that ends.
+        demo?: bool,
         /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked
         /// for where there are few.
         last_problem: Option<ProblemJson>,

@@ -169,7 +169,7 @@ pub struct RunArgs {
     pub locked: bool,
     #[arg(long)]
     pub standby: bool,
-    /// What `open` starts where there is no home yet.
+    /// What `open` and `start` pass. Where there is no home yet, the page makes one.
     #[arg(long, hide = true)]
     pub first_visit: bool,
 }

@@ -33,7 +33,7 @@ page-serve-ended = No longer lent
 page-serve-taken-back = Taken back.
 page-serve-given-back = You gave it back.
 page-serve-expired = The loan has expired.
-page-serve-dropped = Allod has removed the copy and is confirming this to them.
+page-serve-dropped = Allod has removed the copy.
 page-serve-dropping = You must stop using it. Allod hasn’t yet confirmed to them that the copies have been removed.
 page-serve-waits = <b>Waiting for { $systems }.</b> Allod has removed its own copy. { $peer } will only be told once { $count ->
         [one] this system has

@@ -33,7 +33,7 @@ page-serve-ended = Ce qui n’est plus prêté
 page-serve-taken-back = Repris.
 page-serve-given-back = Vous l’avez rendu.
 page-serve-expired = Le prêt est arrivé à son terme.
-page-serve-dropped = Allod n’en a plus de copie, et le dit au client.
+page-serve-dropped = Allod n’en a plus de copie.
 page-serve-dropping = Vous ne devez plus vous en servir. Allod n’a pas encore confirmé au client la suppression des copies.
 page-serve-waits = <b>En attente : { $systems }.</b> Allod n’a plus sa propre copie. { $peer } ne l’apprendra que lorsque { $count ->
         [one] ce logiciel n’aura plus la sienne.

@@ -3,7 +3,9 @@
 demo-failed = La démonstration s’est arrêtée à l’étape { $step } : { $why }
     .try = allod demo
 demo-no-folder = La démonstration ne peut pas créer ses fichiers dans { $folder } : { $why }.
-    .try = TMPDIR=. allod demo
+    .try = TMPDIR=$HOME allod demo
+demo-folder-too-long = La démonstration ne peut pas créer ses fichiers dans { $folder } : ce chemin est trop long.
+    .try = TMPDIR=/tmp allod demo
 demo-broke-off = La démonstration s’est arrêtée de façon inattendue.
     .try = allod demo
 node-not-in-demo = Cette fonction est désactivée dans la démonstration, qui ne contacte personne et ne laisse aucune trace.

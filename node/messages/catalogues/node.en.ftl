@@ -8,6 +8,8 @@ cli-no-autostart = This system can’t start Allod automatically: { $why }.
     .try = allod run
 cli-service-silent = Allod was started but isn’t responding.
     .try = journalctl --user -u { $unit }
+start-already-elsewhere = Allod is already running, so its addresses can’t be changed.
+    .try = { $stop }, then this command again
 cli-doctor-found = { $count } { $count ->
     [one] check needs
    *[other] checks need
@@ -220,6 +222,7 @@ help-init-no-passphrase = Don’t use a passphrase: anyone who can read the fold
 help-init-more = Allod asks for a passphrase. Without a terminal, give --passphrase-file or --no-passphrase, or it exits with 6. Your 24 words are shown only once.
 help-start = Starts Allod in the background, and returns when it’s ready
 help-start-listen = Listen on this multiaddr; can be repeated [default: as in config.toml]
+help-start-announce = Tell others to connect to this multiaddr instead, such as /dns/NAME/tcp/PORT; can be repeated [default: as in config.toml]
 help-start-locked = Start locked and wait for allod unlock
 help-start-more = Allod asks for your passphrase if you have one. Without a terminal, give --passphrase-file or --locked, or it exits with 6. Its log is log/node.log in the folder that holds your data.
 help-run = Runs Allod in this window until you press Ctrl-C

@@ -8,6 +8,8 @@ cli-no-autostart = Ce système ne lance pas Allod pour vous : { $why }.
     .try = allod run
 cli-service-silent = Allod a été démarré et ne répond pas.
     .try = journalctl --user -u { $unit }
+start-already-elsewhere = Allod est déjà en marche, et ses adresses ne peuvent pas être changées.
+    .try = { $stop }, puis de nouveau cette commande
 cli-doctor-found = { $count } { $count ->
     [one] vérification demande
    *[other] vérifications demandent
@@ -220,6 +222,7 @@ help-init-no-passphrase = Se passer de phrase de passe : l’accès au dossier s
 help-init-more = Allod demande une phrase de passe. Sans terminal, indiquez --passphrase-file ou --no-passphrase (sinon, code 6). Vos 24 mots ne s’affichent qu’une fois.
 help-start = Démarre Allod en arrière-plan, et rend la main quand il est prêt
 help-start-listen = Écouter à cette multiaddr ; peut être répété [par défaut : selon config.toml]
+help-start-announce = Dire aux autres d’appeler plutôt cette multiaddr, comme /dns/NOM/tcp/PORT ; peut être répété [par défaut : selon config.toml]
 help-start-locked = Démarrer verrouillé, et attendre allod unlock
 help-start-more = Allod demande votre phrase de passe si vous en avez une. Sans terminal, indiquez --passphrase-file ou --locked (sinon, code 6). Son journal est log/node.log, dans le dossier de vos données.
 help-run = Lance Allod dans cette fenêtre, jusqu’à Ctrl-C

@@ -45,6 +45,7 @@ page-come-in = Open Allod from its icon
 page-come-in-how = Choose Allod from your computer’s menu, or run this in a terminal:
 page-nothing-there = Page not found
 page-stopped = Allod has stopped. Nothing has been lost. Open it again.
+page-demo-ended = The demo has ended, and its data is gone.
 page-trouble-stopped = Allod has stopped
 page-trouble-silent = Allod isn’t responding
 page-trouble-gone = This is no longer available

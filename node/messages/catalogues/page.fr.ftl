@@ -45,6 +45,7 @@ page-come-in = Ouvrez Allod depuis son icône
 page-come-in-how = Choisissez Allod dans le menu de votre ordinateur, ou tapez ceci dans un terminal :
 page-nothing-there = Page introuvable
 page-stopped = Allod s’est arrêté. Rien n’est perdu. Ouvrez-le de nouveau.
+page-demo-ended = La démonstration est terminée, et ses données ont disparu.
 page-trouble-stopped = Allod s’est arrêté
 page-trouble-silent = Allod ne répond pas
 page-trouble-gone = Ce n’est plus ici

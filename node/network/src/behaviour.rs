@@ -56,6 +56,7 @@ pub(super) fn swarm(
     subscribed: EverSubscribed,
 ) -> Result<Swarm<Behaviour>, Box<dyn Error>> {
     let pacing = config.pacing;
+    let prologue = config.noise_prologue;
     let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
     let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
     let rates = seats.rates(Instant::now());
@@ -70,10 +71,11 @@ pub(super) fn swarm(
             let tcp = FreshKeys::new(key, move |key| {
                 let mut yamux = yamux::Config::default();
                 yamux.set_max_num_streams(limits::YAMUX_STREAMS);
+                let noise = noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
                 let tcp = Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone());
                 TransportTimeout::with_outgoing_timeout(tcp, accepted_within)
                     .upgrade(Version::V1Lazy)
-                    .authenticate(noise::Config::new(key).expect("signing with an Ed25519 key can't fail"))
+                    .authenticate(noise.with_prologue(prologue.to_vec()))
                     .multiplex(yamux)
             });
             tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))

@@ -197,6 +197,9 @@ pub struct NetworkConfig {
     pub shares_ports: bool,
     /// Subscribe to all mailbox topics, and forward hints to their subscribers.
     pub carry_for_others: bool,
+    /// The prologue of Noise, which both ends of a TCP connection must share. It is empty but for the nodes of a demo,
+    /// which no other node may reach.
+    pub noise_prologue: &'static [u8],
     pub pacing: Pacing,
 }
 

@@ -5,9 +5,9 @@
 use std::sync::{Arc, Mutex};
 
 use allod_api::{
-    AcceptInvitation, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain, FindMailServers, LetOthersReach,
-    OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode, Route, ScheduleBackups, SetMarketBackup, SetMirror,
-    SetReach, Unsubscribe, UpdateDirectory,
+    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain, FindMailServers,
+    LetOthersReach, OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode, Route, ScheduleBackups,
+    SetMarketBackup, SetMirror, SetReach, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::Whole};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -19,8 +19,9 @@ use axum::{
     response::Response,
 };
 
-/// The operations that reach the network beyond loopback, or write outside the home.
-const REFUSED: [Route; 17] = [
+/// The operations that reach beyond the demo, open a port or need one, or write outside the home.
+const REFUSED: [Route; 18] = [
+    AddKey::ROUTE,
     AddMailbox::ROUTE,
     AddMarket::ROUTE,
     AddSystem::ROUTE,
@@ -48,6 +49,10 @@ pub struct Fence {
 }
 
 impl Fence {
+    /// It keeps real nodes from calling in. One that had paired would name addresses for the demo to dial, and would
+    /// never hear that the demo has dropped what it was lent. A demo listens on TCP alone, so this covers every call.
+    pub const NOISE_PROLOGUE: &[u8] = b"allod demo";
+
     /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
     pub fn admit(&self, addresses: Vec<String>) {
         locked(&self.inside).extend(addresses);

@@ -31,6 +31,7 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
         for screen in ["/", "/settings", "/no-such-screen"] {
             assert!(tab.get(screen).body.contains("This is a demo."), "{screen}");
         }
+        assert!(tab.get("/").body.contains("data-stopped=\"The demo has ended"));
     }
     let (anas_page, _) = demo.ana_link.rsplit_once('/').unwrap();
     let (_, shops_ticket) = demo.shop_link.rsplit_once('/').unwrap();
@@ -38,7 +39,7 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
 }
 
 #[test]
-fn a_demo_reaches_nobody_outside_itself() {
+fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
     let world = World::new(Engine::Sled);
     let demo = Demo::start(&world, "en");
     let real = world.vendor("real");
@@ -50,13 +51,24 @@ fn a_demo_reaches_nobody_outside_itself() {
         (&demo.ana, "market add https://market.example --yes".to_owned()),
         (&demo.ana, format!("backups set {folder}")),
         (&demo.shop, "domain prove shop.example".to_owned()),
+        (&demo.shop, "keys add site --scope connect".to_owned()),
     ] {
         assert!(node.refused(&line).message.contains("turned off in the demo"), "{line}");
     }
     for path in ["/v1/reachable", "/v1/reach", "/v1/staff-page", "/v1/directory", "/v1/mail/servers"] {
         assert_eq!(request(&demo.shop, "POST", path, "{}").json()["error"]["id"], "node-not-in-demo", "{path}");
     }
-    assert_eq!(real.items("peers"), [json!(null); 0]);
+    let mut install = demo.ana.command(&["service", "install"]);
+    install.env("HOME", world.place()).env("XDG_CONFIG_HOME", world.place().join("config"));
+    assert_eq!(Outcome::of(&mut install, b"").exit, 5);
+    assert!(!world.place().join("config").exists());
+
+    let person = world.person("person");
+    let counter = demo.shop.items("code")[0]["code"].take();
+    assert_eq!(person.refused(&format!("pair {} --yes", counter.as_str().unwrap())).code, "unreachable");
+    for node in [&real, &person] {
+        assert_eq!(node.items("peers"), [json!(null); 0]);
+    }
     assert!(demo.shop.does("status")["listen"][0].as_str().unwrap().starts_with("/ip4/127.0.0.1/"));
 }
 

@@ -35,13 +35,28 @@ fn start_returns_when_the_node_answers_and_starts_no_second_one() {
     let first = ana.does(&format!("start --listen {}", ana.listen[1]));
     let process = ana.does("status")["process"].take();
     let again = ana.does("start");
+    let elsewhere = ana.tries("start --listen /ip4/127.0.0.1/tcp/0");
     let same_process = ana.does("status")["process"] == process;
     ana.does("stop");
 
     assert_eq!([&first["started"], &again["started"]], [true, false]);
     assert_eq!(first["listen"][0], ana.listen[1]);
     assert_eq!(first["vault"], "open");
+    assert_eq!(elsewhere.unwrap_err().code, "conflict");
     assert!(same_process);
+}
+
+#[test]
+fn two_starts_at_once_both_succeed_with_one_node() {
+    let world = World::new(Engine::Sled);
+    let ana = world.home("ana", "person");
+
+    let starts = [(); 2].map(|()| ana.begins("start --json"));
+    let mut started = starts.map(|mut start| start.next_json()["started"].as_bool().unwrap());
+    ana.does("stop");
+
+    started.sort_unstable();
+    assert_eq!(started, [false, true]);
 }
 
 #[test]

@@ -52,7 +52,7 @@ impl Host {
         let mut command = background::command()?;
         command.args(["demo", "host"]).stdin(Stdio::piped());
 
-        let (process, first_line) = background::start(command, log).await?;
+        let (process, first_line) = background::start(command, log).await.map_err(about_the_folder)?;
         let ready = serde_json::from_value(first_line).map_err(CliError::internal)?;
         Ok(Self { process: Some(process), ready })
     }
@@ -84,6 +84,16 @@ impl Host {
 
     pub fn pages(&self) -> &PagesJson {
         &self.ready.pages
+    }
+}
+
+/// Replaces advice about `--home`, which a demo ignores.
+fn about_the_folder(error: CliError) -> CliError {
+    match error {
+        CliError::Failed(failure) if failure.id == "node-socket-path-too-long" => {
+            CliError::usage(msg!("demo-folder-too-long", folder = std::env::temp_dir().display()))
+        }
+        other => other,
     }
 }
 

@@ -4,8 +4,9 @@
 //! that fails, a node that this command started is stopped again.
 
 use std::{
-    fs::File,
+    fs::{self, File},
     path::{Path, PathBuf},
+    time::Duration,
 };
 
 use allod_api::{Request, ShowStatus, StatusJson, Stop, VaultState, Word};
@@ -17,8 +18,10 @@ use allod_core::{
 use allod_home::{config::Settings, init};
 use allod_messages::for_shell;
 use allod_platform::file::shown;
+use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde::Serialize;
+use tokio::time::{sleep, timeout};
 
 use super::unlock_with_passphrase;
 use crate::terminal::{
@@ -26,13 +29,20 @@ use crate::terminal::{
     screen::{end_if_json, say},
 };
 
-/// The log of the latest start, in the home.
+/// The node's log, in the home.
 const LOG_FILE: &str = "log/node.log";
+/// A start replaces a log that is larger. It holds some thousand lines.
+const LOG_KEPT_MAX_BYTES: u64 = 1024 * 1024;
+/// How long a node that somebody else has just started may take to answer. Opening a large store takes seconds.
+const OTHER_START_WITHIN: Duration = Duration::from_secs(60);
+const POLL_EVERY: Duration = Duration::from_millis(50);
 
 #[derive(Args)]
 pub struct StartArgs {
     #[arg(long, value_name = "MULTIADDR")]
     listen: Vec<String>,
+    #[arg(long, value_name = "MULTIADDR")]
+    announce: Vec<String>,
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
@@ -50,9 +60,16 @@ struct StartedJson {
 }
 
 pub async fn start(session: &Session, args: StartArgs) -> Done {
-    let started = start_unless_running(session, &args.listen).await?;
+    let stop = stop_command(&session.home);
+    let listen = args.listen.iter().map(|address| format!("--listen={address}"));
+    let announce = args.announce.iter().map(|address| format!("--announce={address}"));
+    let addresses: Vec<_> = listen.chain(announce).collect();
+
+    let started = start_unless_running(session, &addresses).await?;
     if started {
         session.on_interrupt.replace(Some(Stop::new().to_call().untyped()));
+    } else if !addresses.is_empty() {
+        return Err(CliError::failed(Code::Conflict, msg!("start-already-elsewhere", stop)));
     }
 
     let unlocked = unlock_unless_declined(session, &args).await;
@@ -67,7 +84,6 @@ pub async fn start(session: &Session, args: StartArgs) -> Done {
     let socket = shown(&session.home.join(SOCKET));
     end_if_json(&StartedJson { ready: true, listen, socket, started, vault })?;
 
-    let stop = stop_command(&session.home);
     say(if started { msg!("start-done", stop) } else { msg!("start-already", stop) })?;
     if is_locked {
         say("run-locked")?;
@@ -76,7 +92,7 @@ pub async fn start(session: &Session, args: StartArgs) -> Done {
 }
 
 /// Returns whether it started the node.
-async fn start_unless_running(session: &Session, listen: &[String]) -> Done<bool> {
+async fn start_unless_running(session: &Session, options: &[String]) -> Done<bool> {
     match session.client.call(ShowStatus::new().brief(true)).await {
         Ok(_) => return Ok(false),
         Err(ClientError::NotRunning) => {}
@@ -89,8 +105,25 @@ async fn start_unless_running(session: &Session, listen: &[String]) -> Done<bool
     }
     Settings::load(&session.home)?;
 
-    background::start_locked_node(&session.home, listen, new_log(&session.home)?).await?;
-    Ok(true)
+    match background::start_locked_node(&session.home, options, open_log(&session.home)?).await {
+        Ok(_) => Ok(true),
+        Err(error) if is_taken(&error) && answers_soon(session).await => Ok(false),
+        Err(error) => Err(error),
+    }
+}
+
+/// Whether a start failed because another one was quicker.
+fn is_taken(error: &CliError) -> bool {
+    matches!(error, CliError::Failed(failure) if failure.id == "node-already-running")
+}
+
+async fn answers_soon(session: &Session) -> bool {
+    let answers = async {
+        while session.client.call(ShowStatus::new().brief(true)).await.is_err() {
+            sleep(POLL_EVERY).await;
+        }
+    };
+    timeout(OTHER_START_WITHIN, answers).await.is_ok()
 }
 
 /// Unlocks the node unless it is to stay locked, and returns its status.
@@ -104,9 +137,14 @@ async fn unlock_unless_declined(session: &Session, args: &StartArgs) -> Done<Sta
     session.call(ShowStatus::new().brief(true)).await
 }
 
-/// Replaces the home's log. A full disk must not keep the node from starting, so the log may go elsewhere.
-fn new_log(home: &Path) -> Done<File> {
-    let in_home = File::options().read(true).write(true).create(true).truncate(true).open(home.join(LOG_FILE));
+/// Opens the home's log for appending. A full disk must not keep the node from starting, so the log may go elsewhere.
+fn open_log(home: &Path) -> Done<File> {
+    let path = home.join(LOG_FILE);
+    if fs::metadata(&path).is_ok_and(|log| log.len() > LOG_KEPT_MAX_BYTES) {
+        // A log that can't be removed only grows.
+        let _ = fs::remove_file(&path);
+    }
+    let in_home = File::options().read(true).append(true).create(true).open(path);
     in_home.or_else(|_| tempfile::tempfile()).map_err(CliError::internal)
 }
 

@@ -2,7 +2,7 @@
 
 use std::{
     fs::File,
-    io::{BufRead, BufReader, Read, Seek},
+    io::{BufRead, BufReader, Read, Seek, SeekFrom},
     path::Path,
     process::{Child, Command, Stdio},
 };
@@ -26,14 +26,13 @@ pub fn command() -> Done<Command> {
     Ok(command)
 }
 
-/// Starts the node of this home without its keys, and returns its first line.
+/// Starts the node of this home without its keys, and returns its first line. `options` are further ones of `run`.
 ///
 /// Somebody is about to unlock it, so it sends no notification that it is locked. Where there is no home yet, it offers
 /// to create one on its page, and the line has the link as `page`.
-pub async fn start_locked_node(home: &Path, listen: &[String], log: File) -> Done<Value> {
+pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> Done<Value> {
     let mut node = command()?;
-    node.arg("--home").arg(home).args(["run", "--locked", "--first-visit"]);
-    node.args(listen.iter().map(|address| format!("--listen={address}")));
+    node.arg("--home").arg(home).args(["run", "--locked", "--first-visit"]).args(options);
 
     let (_, first_line) = start(node, log).await?;
     Ok(first_line)
@@ -43,7 +42,8 @@ pub async fn start_locked_node(home: &Path, listen: &[String], log: File) -> Don
 ///
 /// # Errors
 /// The error that the process printed, if it ended before that line.
-pub async fn start(mut command: Command, log: File) -> Done<(Child, Value)> {
+pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> {
+    let log_start = log.seek(SeekFrom::End(0)).map_err(CliError::internal)?;
     let stderr = log.try_clone().map_err(CliError::internal)?;
     let mut child = command.stdout(Stdio::piped()).stderr(stderr).spawn().map_err(CliError::internal)?;
 
@@ -53,13 +53,13 @@ pub async fn start(mut command: Command, log: File) -> Done<(Child, Value)> {
 
     match line.and_then(|line| serde_json::from_str(&line).ok()) {
         Some(first_line) => Ok((child, first_line)),
-        None => Err(last_error(log).unwrap_or_else(|| CliError::failed(Code::Failed, "cli-open-failed"))),
+        None => Err(last_error(log, log_start).unwrap_or_else(|| CliError::failed(Code::Failed, "cli-open-failed"))),
     }
 }
 
-fn last_error(mut log: File) -> Option<CliError> {
+fn last_error(mut log: File, start: u64) -> Option<CliError> {
     let mut text = String::new();
-    log.rewind().ok()?;
+    log.seek(SeekFrom::Start(start)).ok()?;
     log.take(LOG_READ_MAX_BYTES).read_to_string(&mut text).ok()?;
 
     let printed = text.lines().rev().find_map(|line| serde_json::from_str::<ErrorJson>(line).ok())?;

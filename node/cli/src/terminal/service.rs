@@ -57,6 +57,9 @@ async fn is_running(session: &Session) -> bool {
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
+    if session.client.call(ShowStatus::new().brief(true)).await.is_ok_and(|status| status.demo) {
+        return Err(CliError::failed(Code::Declined, "node-not-in-demo"));
+    }
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
     let refused = |error: io::Error| CliError::failed(Code::Failed, msg!("cli-no-autostart", why = error.to_string()));

@@ -111,6 +111,7 @@ impl Screen<'_> {
             Tab::Companies => Tab::Customers,
             tab => tab,
         };
+        let stopped = if locale().in_demo { "page-demo-ended" } else { "page-stopped" };
         let tabs = context.page.features().tabs(context.is_company());
         let body = html! {
             header.rail {
@@ -132,7 +133,7 @@ impl Screen<'_> {
                     (context.post_button("lock", "plain", "/lock", "page-lock"))
                 }
             }
-            main #page tabindex="-1" data-stopped=(say_text("page-stopped")) {
+            main #page tabindex="-1" data-stopped=(say_text(stopped)) {
                 @if let Some(said) = &context.said { div.said #said role="status" { (said) } }
                 (context.missing_note())
                 (leading_to(context.shard, &content))
