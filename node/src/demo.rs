@@ -7,6 +7,7 @@
 mod fence;
 
 use std::{
+    env, fs,
     io::{self, BufRead},
     path::Path,
 };
@@ -18,13 +19,19 @@ use allod_cli::{
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
 use allod_page::{Computer, framework::Page};
-use allod_platform::signals::{Farewell, Signals};
+use allod_platform::{
+    home::Home,
+    signals::{Farewell, Signals},
+};
 use futures::future::join_all;
 use strum::IntoEnumIterator;
 use tokio::sync::watch;
 
 pub use self::fence::Fence;
 use crate::run::{Daemon, Parts};
+
+/// What the name of a demo's temporary folder begins with.
+const FOLDER_PREFIX: &str = "allod-demo-";
 
 /// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends without keeping them. Then
 /// it removes their homes.
@@ -33,8 +40,11 @@ pub async fn host() -> Result<(), Failure> {
     allod_daemon::hardening::harden()?;
     // A signal that comes while the nodes start must not leave their folder behind.
     let signals = Signals::listen().map_err(|error| NodeRefusal::Internal { what: error.to_string() })?;
-    let folder = tempfile::Builder::new().prefix("allod-demo-").tempdir();
-    let folder = folder.map_err(|error| Failure::io(&std::env::temp_dir(), &error))?;
+    remove_abandoned_folders();
+    let folder = tempfile::Builder::new().prefix(FOLDER_PREFIX).tempdir();
+    let folder = folder.map_err(|error| Failure::io(&env::temp_dir(), &error))?;
+    // This lock tells other demos that the folder is in use.
+    let _lock = Home::open(folder.path())?;
 
     let fence = Fence::default();
     let mut daemons = Vec::new();
@@ -52,6 +62,20 @@ pub async fn host() -> Result<(), Failure> {
 
     let outcomes = join_all(daemons.into_iter().map(|(_, daemon)| run_until_ending(daemon, &ending))).await;
     outcomes.into_iter().collect()
+}
+
+/// Removes what this user's earlier hosts left when they were killed, or lost power. A failure leaves it for next time.
+fn remove_abandoned_folders() {
+    let Ok(entries) = fs::read_dir(env::temp_dir()) else { return };
+    for entry in entries.flatten() {
+        let is_named_so = entry.file_name().to_string_lossy().starts_with(FOLDER_PREFIX);
+        let is_folder = entry.file_type().is_ok_and(|kind| kind.is_dir());
+        // A host locks its folder before it makes a home. The lock is refused on another user's folder, too.
+        let folder = entry.path();
+        if is_named_so && is_folder && Actor::Ana.home_in(&folder).exists() && Home::open(&folder).is_ok() {
+            let _ = fs::remove_dir_all(folder);
+        }
+    }
 }
 
 /// Makes a home without a passphrase, and starts its node on loopback.

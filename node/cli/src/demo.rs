@@ -92,7 +92,8 @@ pub async fn run(afterwards: Afterwards) -> Done {
         Afterwards::Stay => {
             show_pages(host.pages())?;
             say_apart("demo-stays")?;
-            host.until_ended().await
+            host.until_ended().await?;
+            say("demo-stopped")
         }
         Afterwards::Keep => {
             show_kept(steps, &host)?;

@@ -33,6 +33,7 @@ demo-your-turn = Your turn. Open both links, lend Ana’s address, and watch the
 demo-page-ana = Ana’s page:
 demo-page-shop = The shop’s page:
 demo-stays = Press Ctrl-C to end the demo and delete its data.
+demo-stopped = The demo has ended, because one of its Allods was stopped.
 demo-kept = To end the demo and delete its data: { $stop }
 demo-ended = Every step worked. To try it yourself in a browser: allod demo --keep
 

@@ -33,6 +33,7 @@ demo-your-turn = À vous : ouvrez les deux liens, prêtez l’adresse d’Ana, e
 demo-page-ana = La page d’Ana :
 demo-page-shop = La page de la boutique :
 demo-stays = Appuyez sur Ctrl-C pour arrêter la démonstration et supprimer ses données.
+demo-stopped = La démonstration est terminée, car l’un de ses Allod a été arrêté.
 demo-kept = Pour arrêter la démonstration et supprimer ses données : { $stop }
 demo-ended = Tout a fonctionné. Pour essayer dans votre navigateur : allod demo --keep
 

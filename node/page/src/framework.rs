@@ -52,6 +52,7 @@ use axum::{
     response::Response,
 };
 use rand_core::Rng;
+use tokio::sync::watch;
 
 pub use self::{
     context::PageContext,
@@ -84,14 +85,23 @@ struct Inner {
     is_company: AtomicBool,
     kept: Mutex<Extensions>,
     overview: overview::Cache,
+    /// Wakes the open screens when the node is locked.
+    locks: watch::Sender<()>,
 }
 
 impl Page {
     /// Creates the page of the node that this client calls.
     #[must_use]
     pub fn new(client: Client, host: Box<dyn Host>, features: &'static dyn Features) -> Self {
-        let (is_company, kept, overview) = Default::default();
-        Self(Arc::new(Inner { client, host, features, is_company, kept, overview }))
+        Self(Arc::new(Inner {
+            client,
+            host,
+            features,
+            is_company: AtomicBool::default(),
+            kept: Mutex::default(),
+            overview: overview::Cache::default(),
+            locks: watch::Sender::default(),
+        }))
     }
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the security headers.
@@ -105,11 +115,13 @@ impl Page {
         Router::new().fallback_service(screens).layer(from_fn_with_state(self.clone(), localised))
     }
 
-    /// Drops all personal data that the page keeps in memory. The node calls it when it is locked.
+    /// Drops all personal data that the page keeps in memory, and has open screens refresh. The node calls it when it
+    /// is locked.
     pub async fn forget(&self) {
         locked(&self.0.kept).clear();
         self.host().forget();
         *self.0.overview.lock().await = None;
+        self.0.locks.send_replace(());
     }
 
     pub fn host(&self) -> &dyn Host {

@@ -7,7 +7,9 @@ use std::{
     process::Child,
 };
 
-use allod_harness::{Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, until};
+use allod_harness::{
+    Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, running::send_signal, until,
+};
 use pty_process::blocking::{Command, Pty};
 use serde_json::json;
 
@@ -102,6 +104,20 @@ fn a_demo_that_is_killed_leaves_nothing() {
     demo.kill().unwrap();
     demo.wait().unwrap();
     until("the folder is removed", 60, || is_empty(world.place()));
+}
+
+#[test]
+fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
+    let world = World::new(Engine::Sled);
+    let killed = Demo::start(&world, "en");
+    send_signal("KILL", killed.ana.does("status")["process"].as_u64().unwrap().try_into().unwrap());
+    until("it is dead", 60, || killed.ana.tries("status").is_err_and(|refused| refused.code == "not_running"));
+    assert!(killed.folder.exists());
+
+    let running = Demo::start(&world, "en");
+    assert!(!killed.folder.exists());
+    let _another = Demo::start(&world, "en");
+    assert_eq!(running.ana.items("asks --in").len(), 1);
 }
 
 /// Starts the demo with this folder for all its files. Returns its terminal, its process, and the link to Ana's page.

@@ -42,10 +42,19 @@ async fn live(State(page): State<Page>, employee: Option<Extension<Arc<Employee>
     });
     let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
     let told = stream::select(told, keep_alives(page.clone()).map(Some));
+    let told = stream::select(told, locks(&page).map(Some));
     let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
     let told = told.take_while(move |_| ready(is_employee || page.host().is_known(&headers)));
     // Without this header, nginx holds the events back until its buffer is full.
     ([("x-accel-buffering", "no")], Sse::new(told)).into_response()
+}
+
+/// Asks for a refresh each time that the node is locked, so that no screen goes on showing what it holds.
+fn locks(page: &Page) -> impl Stream<Item = Result<Event, Infallible>> + use<> {
+    stream::unfold(page.0.locks.subscribe(), |mut locks| async move {
+        locks.changed().await.ok()?;
+        Some((news(), locks))
+    })
 }
 
 /// Comments, which keep a proxy from closing a quiet stream.

@@ -48,6 +48,7 @@ fn tour(habits: Habits, lang: &str) {
     tour.cancel_a_contract();
     tour.choose_an_offer();
     tour.plan_a_move();
+    tour.lock_the_shop();
 }
 
 impl Tour {
@@ -153,6 +154,15 @@ impl Tour {
         self.ana.go("/move");
         self.ana.awaits("#todo", "Mistral Assurances");
         look(&self.ana, "move");
+    }
+
+    /// An open table of values does not outlast the lock.
+    fn lock_the_shop(&self) {
+        self.shop.go("/customers?purpose=DeliveryOfGoods");
+        self.shop.awaits("table", "48 allée des Tilleuls");
+        self.demo.shop.does("lock");
+        self.shop.until("location.pathname == '/open'");
+        look(&self.shop, "locked");
     }
 
     /// Waits until Ana has heard of exactly this many uses of her street.
