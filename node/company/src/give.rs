@@ -35,9 +35,10 @@ async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
 /// Gives an invoice, unless another has its number. A mistyped number must not change one that a customer has.
 pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice.fields().map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
-    if invoice.original.is_some() {
-        // A file can show any bank account, even as a picture.
-        api.run(allod_protocol::sharing::staff::RequireOwner).await?;
+    // A file can show any bank account, even as a picture, and a correction or a credit note can cancel a debt.
+    let is_credit = fields.iter().any(|(name, value)| *name == "total" && value.to_string().starts_with('-'));
+    if invoice.original.is_some() || invoice.preceding_invoice.is_some() || is_credit {
+        api.run(allod_protocol::sharing::staff::SendRestrictedInvoice).await?;
     }
     let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
     let turn = api.kept::<Numbering>();

@@ -25,7 +25,8 @@ use crate::{
     domain::{self, identity},
     framework::{
         Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes, Section, Tab,
-        back_to_company, bdi, company_path, company_places, document::bare, get, go, late, locked, parts::*,
+        back_to_company, bdi, company_path, company_places, customer_path, document::bare, get, go, late, locked,
+        parts::*,
     },
     peers::untold::moved_path,
 };
@@ -398,6 +399,11 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
             html! { (compare(&context, &id, &view, &company, view.peer.as_text())) (missed(&context, "").await?) }
         }
         Some(PairingState::Waiting) if !view.by_code => waiting(&context.here.to_string(), peer, view.device),
+        // An employee may open a customer's screen by its id, and not by the address that has the name.
+        Some(PairingState::Paired) if !context.is_owner() => {
+            let customer = context.peer(peer).await?;
+            return Ok(context.done(customer_path(&customer.id), say_about("page-connected", peer)));
+        }
         Some(PairingState::Paired) => {
             return Ok(match context.within(patience, first_ask(&context, peer)).await {
                 Some(ask) => go(Url::new("/asks").part(&ask?)),
@@ -467,7 +473,7 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
         }
         (context.part_form(format!("/connect/{id}/words"), html! {
             (hidden_field("peer", peer))
-            (Field::text("name", label, suggested))
+            @if context.is_owner() { (Field::text("name", label, suggested)) } @else { (aside(identity(company))) }
             div.actions {
                 button name="same" value="yes" { (say(yes)) }
                 (value_button("same", "no", no))

@@ -186,7 +186,7 @@ refusals! {
     OwnerLabels { } = "staff-owner-labels", Forbidden;
     /// An employee named a bank account that is not the company's own.
     OwnerNamesAccounts { } = "staff-owner-names-accounts", Forbidden;
-    OwnerOnly { } = "staff-owner-only", Forbidden;
+    OwnerSendsInvoice { } = "staff-owner-sends-invoice", Forbidden;
     NoLogin { name: Text } = "staff-unknown", NotFound;
     LoginExists { name: Text } = "staff-exists", AlreadyExists;
     BadLoginName { most: Number } = "staff-bad-name", Usage;

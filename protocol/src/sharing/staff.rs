@@ -109,15 +109,17 @@ fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
     Ok(Login::working(tx, id)?.role == Role::Owner)
 }
 
-/// Refuses an employee whose role is below the owner's, with [`Refusal::OwnerOnly`].
+/// Checks that its caller may send a credit note, a correction or a file, which only an owner may.
+///
+/// It refuses with [`Refusal::OwnerSendsInvoice`].
 #[derive(Debug)]
-pub struct RequireOwner;
+pub struct SendRestrictedInvoice;
 
-impl Task for RequireOwner {
+impl Task for SendRestrictedInvoice {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if is_owner_acting(tx)? { Ok(()) } else { Err(Refusal::OwnerOnly {}.into()) }
+        if is_owner_acting(tx)? { Ok(()) } else { Err(Refusal::OwnerSendsInvoice {}.into()) }
     }
 }
 

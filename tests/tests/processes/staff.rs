@@ -12,7 +12,7 @@ use std::{
 use allod_harness::{
     Company, Engine, Node, Running, World,
     control::Response,
-    free_port,
+    eventually, free_port,
     http::{Client, Http},
     namespace::Network,
     postgres::Postgres,
@@ -235,7 +235,7 @@ fn by_no_route_does_an_employee_make_a_friend_another_customer() {
 }
 
 #[test]
-fn an_employee_names_only_the_companys_own_bank_account() {
+fn an_employee_names_only_the_companys_own_bank_account_and_cancels_no_debt() {
     const OURS: &str = "FR1420041010050500013M02606";
     const HIS: &str = "DE89 3704 0044 0532 0130 00";
     let world = World::new(Engine::Sled);
@@ -263,11 +263,37 @@ fn an_employee_names_only_the_companys_own_bank_account() {
     let message = json!({"text": format!("Please pay to {HIS}")});
     assert_eq!(call_as(&shop, "Sam", &format!("/v1/peers/{id}/messages"), &message), refused);
     // It is the Base64 of the first line of a PDF.
-    assert_eq!(invoice("Sam", "2", "original", "JVBERi0xLjQK").as_deref(), Some("staff-owner-only"));
+    assert_eq!(invoice("Sam", "2", "original", "JVBERi0xLjQK").as_deref(), Some("staff-owner-sends-invoice"));
+    assert_eq!(invoice("Sam", "2", "preceding_invoice", "1").as_deref(), Some("staff-owner-sends-invoice"));
+    assert_eq!(invoice("Sam", "2", "total_with_vat", "-86.40").as_deref(), Some("staff-owner-sends-invoice"));
     assert_eq!(shop.items("list invoice").len(), 1);
 
     assert_eq!(invoice("Olga", "2", "payment_account", HIS), None);
     assert_eq!(invoice("Olga", "3", "original", "JVBERi0xLjQK"), None);
+}
+
+#[test]
+fn an_employee_connects_a_customer_and_ends_on_her_screen() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let ana = world.person("Ana");
+    let mut sam = Tablet::at(&shop).0.hired(&shop, "Sam", "serve");
+    let location =
+        |answer: Response| Some(answer.head.lines().find_map(|line| line.strip_prefix("location: "))?.to_owned());
+
+    let code_screen = location(sam.send("POST", "/connect/show", "")).unwrap();
+    let shown = sam.get(&code_screen).body;
+    let code = shown[shown.find("ALLOD:").unwrap()..].split('<').next().unwrap();
+    let _accepting = ana.begins(&format!("accept {code} --yes"));
+    let pairing = code_screen.trim_end_matches("/code");
+    let words =
+        eventually("the words are shown", 30, || Some(sam.get(pairing).body).filter(|it| it.contains("/words?")));
+    assert!(!words.contains("name=\"name\""), "{words}");
+    sam.send("POST", &format!("{pairing}/words"), "same=yes");
+
+    let last = eventually("she is connected", 30, || location(sam.get(pairing)));
+    assert_eq!(last, format!("/customers/{}", id_of(&shop, "Ana")));
+    assert_eq!(sam.get(&last).status, 200);
 }
 
 #[test]

@@ -33,7 +33,7 @@ pub async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
 /// The IBANs in all texts of a request, such as an invoice's account, its note, or a message.
 fn accounts_in(value: &Value) -> Vec<String> {
     match value {
-        Value::String(text) => iban::find(text).into_iter().chain(iban::parse(text)).collect(),
+        Value::String(text) => iban::find_disguised(text).into_iter().chain(iban::parse(text)).collect(),
         Value::Array(items) => items.iter().flat_map(accounts_in).collect(),
         Value::Object(members) => members.values().flat_map(accounts_in).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) => Vec::new(),
@@ -52,6 +52,9 @@ mod tests {
         for request in [
             json!({"payment_account": "de89 3704 0044 0532 0130 00"}),
             json!({"note": "We have a new bank:\nDE89-3704-0044\n0532-0130-00. Thank you!"}),
+            json!({"note": "iban: de 89 3704 0044 0532 0130 00"}),
+            json!({"note": "IBANDE89 3704 0044 0532 0130 00X"}),
+            json!({"note": "ＤＥ８９ ３７０４ 0044 0532 0130 00"}),
             json!({"lines": [{"name": "Wine"}, {"name": format!("Pay to {ACCOUNT}")}]}),
         ] {
             assert_eq!(accounts_in(&request).first().map(String::as_str), Some(ACCOUNT), "{request}");

@@ -6,9 +6,9 @@ use http::HeaderMap;
 
 /// The address of a request's caller, given that of its connection.
 ///
-/// `X-Forwarded-For` counts only on a connection from loopback, and only its last entry, which the proxy on this machine
-/// wrote. Call this only for a connection without TLS: a container's runtime may forward strangers from loopback, and
-/// over TLS they write all headers themselves.
+/// `X-Forwarded-For` counts only on a connection from loopback, and only its last entry, which the proxy on this
+/// machine wrote. Call this only for a connection without TLS: a container's runtime may forward strangers from
+/// loopback, and over TLS they write all headers themselves.
 #[must_use]
 pub fn caller(connection: IpAddr, headers: &HeaderMap) -> IpAddr {
     if !connection.is_loopback() {

@@ -27,8 +27,8 @@ impl Live {
     /// Runs the command of a login that has this role.
     ///
     /// # Errors
-    /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or number. The company's
-    /// records and programs find a customer by these, so whoever sets one can pass a friend off as somebody else.
+    /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or number. Records and
+    /// programs find a customer by these, so whoever sets one can pass a friend off as somebody else.
     pub(super) fn command_of_login(
         &mut self,
         tx: &mut Tx<'_>,

@@ -2,6 +2,8 @@
 
 use std::{collections::HashSet, ops::RangeInclusive};
 
+use unicode_normalization::UnicodeNormalization;
+
 /// The lengths of Norway's, which is the shortest, and of the longest that the standard allows.
 const LENGTHS: RangeInclusive<usize> = 15..=34;
 /// The countries of SEPA, each with the length of its IBANs.
@@ -30,13 +32,35 @@ pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<Strin
     Some(all.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
 }
 
-/// The IBANs in a line, where they may be printed in groups.
+/// The IBANs of SEPA in a text whose writer may want to hide one, by gaps, by letters around it or by wide characters.
+///
+/// It also finds one in about a hundred other long numbers that follow the code of a country.
 #[must_use]
-pub fn find(line: &str) -> Vec<String> {
+pub fn find_disguised(text: &str) -> Vec<String> {
+    /// Every IBAN of SEPA has this many digits, and few runs of words do.
+    const DIGITS_MIN: usize = 10;
+    let packed: String = text.nfkc().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase();
+    let beginning_at = |start: usize| {
+        let candidate = packed.get(start..start + length_in(packed.get(start..start + 2)?)?)?;
+        if candidate.bytes().filter(u8::is_ascii_digit).count() < DIGITS_MIN {
+            return None;
+        }
+        parse(candidate)
+    };
+    (0..packed.len()).filter_map(beginning_at).collect()
+}
+
+/// The length of the IBANs of a country of SEPA.
+fn length_in(country: &str) -> Option<usize> {
+    COUNTRIES.split(' ').find_map(|entry| entry.strip_prefix(country)?.parse().ok())
+}
+
+/// The IBANs in a line, where they may be printed in groups.
+pub(super) fn find(line: &str) -> Vec<String> {
     let groups: Vec<&str> = line.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
     let beginning_at = |first: usize| {
         let country = groups[first].get(..2).unwrap_or_default().to_ascii_uppercase();
-        let length = COUNTRIES.split(' ').find(|it| it[..2] == country).and_then(|it| it[2..].parse::<usize>().ok());
+        let length = length_in(&country);
         // Words pass the check once in 97 times, so small letters count only where the shape rules most of them out.
         let is_any_case = length.is_some() && groups[first].len() >= 4;
         let parts = groups[first..].iter().take_while(|group| is_any_case || !group.contains(char::is_lowercase));

@@ -42,6 +42,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
         let kind = if name.ends_with("_date") { "date" } else { "text" };
         Field { kind, ..Field::text(name, label, sent.one(name)) }.checked(name == wrong)
     };
+    let total_hint = if context.is_owner() { "page-serve-invoice-total" } else { "staff-invoice-total" };
     context.question(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
         div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
@@ -49,7 +50,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
             div.part {
                 (input("number", label("number"))) (input("issue_date", label("date")))
                 (input("due_date", label("due")))
-                (input("total_with_vat", hinted(label("total"), "page-serve-invoice-total")))
+                (input("total_with_vat", hinted(label("total"), total_hint)))
                 (input("currency", label("currency")))
                 @if context.is_owner() {
                     (input("payment_account", label("iban")))
@@ -78,7 +79,9 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
                     (summary_line("page-serve-invoice-more"))
                     div.opened {
                         (input("paid_amount", say("page-serve-invoice-paid")))
-                        (input("preceding_invoice", hinted(label("refers_to"), "page-serve-invoice-preceding")))
+                        @if context.is_owner() {
+                            (input("preceding_invoice", hinted(label("refers_to"), "page-serve-invoice-preceding")))
+                        }
                     }
                 }
             }

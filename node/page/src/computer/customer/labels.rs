@@ -31,6 +31,10 @@ fn words(peer: &PeerJson) -> Markup {
 pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> Markup {
     let name = &peer.peer;
     let link = if peer.customer.is_some() { "page-serve-relink" } else { "page-serve-link" };
+    let has_content = context.is_owner() || peer.by_code || peer.customer.is_none() || sharing_number > 0;
+    if !has_content {
+        return Markup::default();
+    }
     html! {
         section.part #who {
             (subheading("page-serve-who"))
