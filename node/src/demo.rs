@@ -4,8 +4,6 @@
 //! every home itself, in a new temporary folder, and stores nothing that marks it. So no setting or option can run a
 //! real home in this way.
 
-mod fence;
-
 use std::{
     env, fs,
     io::{self, BufRead},
@@ -27,8 +25,10 @@ use futures::future::join_all;
 use strum::IntoEnumIterator;
 use tokio::sync::watch;
 
-pub use self::fence::Fence;
-use crate::run::{Daemon, Parts};
+use crate::{
+    fence::Fence,
+    run::{Daemon, Parts},
+};
 
 /// What the name of a demo's temporary folder begins with.
 const FOLDER_PREFIX: &str = "allod-demo-";

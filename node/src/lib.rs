@@ -9,6 +9,7 @@ extern crate allod_messages;
 
 pub mod control;
 mod demo;
+mod fence;
 #[cfg(test)]
 mod fixtures;
 mod lifecycle;

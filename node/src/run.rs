@@ -78,7 +78,7 @@ use self::{
     shard::Takeover,
     store::{Storage, start_failure},
 };
-use crate::demo::Fence;
+use crate::fence::Fence;
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);

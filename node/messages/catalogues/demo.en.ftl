@@ -3,7 +3,7 @@
 demo-failed = The demo stopped at step { $step }: { $why }
     .try = allod demo
 demo-no-folder = The demo can’t keep its files in { $folder }: { $why }.
-    .try = TMPDIR=$HOME allod demo
+    .try = TMPDIR=~ allod demo
 demo-folder-too-long = The demo can’t keep its files in { $folder }, because that path is too long.
     .try = TMPDIR=/tmp allod demo
 demo-broke-off = The demo stopped unexpectedly.

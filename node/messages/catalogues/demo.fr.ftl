@@ -3,7 +3,7 @@
 demo-failed = La démonstration s’est arrêtée à l’étape { $step } : { $why }
     .try = allod demo
 demo-no-folder = La démonstration ne peut pas créer ses fichiers dans { $folder } : { $why }.
-    .try = TMPDIR=$HOME allod demo
+    .try = TMPDIR=~ allod demo
 demo-folder-too-long = La démonstration ne peut pas créer ses fichiers dans { $folder } : ce chemin est trop long.
     .try = TMPDIR=/tmp allod demo
 demo-broke-off = La démonstration s’est arrêtée de façon inattendue.
