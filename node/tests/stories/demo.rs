@@ -78,7 +78,8 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
 fn without_a_terminal_it_ends_names_the_way_on_and_leaves_nothing() {
     let world = World::new(Engine::Sled);
     let mut command = world.nowhere("real").command(&["demo"]);
-    let said = Outcome::of(command.env("TMPDIR", world.place()), b"").good().said();
+    command.env("TMPDIR", world.place()).current_dir(world.place());
+    let said = Outcome::of(&mut command, b"").good().said();
 
     assert!(said.lines().count() <= 24 && said.trim_end().ends_with("allod demo --keep"), "{said}");
     assert!(is_empty(world.place()));
@@ -124,7 +125,7 @@ fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
 fn at_a_terminal(place: &Path) -> (Pty, Child, String) {
     let (terminal, child_end) = pty_process::blocking::open().unwrap();
     let command = Command::new(binary()).arg("demo").env_clear().env("TMPDIR", place).env("HOME", place);
-    let demo = command.spawn(child_end).unwrap();
+    let demo = command.current_dir(place).spawn(child_end).unwrap();
 
     let mut screen = String::new();
     for line in BufReader::new(&terminal).lines().map_while(Result::ok) {

@@ -133,6 +133,8 @@ impl Node {
         let mut command = process::this_program()?;
         command.args(["--json", "--lang", lang().as_str(), "--home"]).arg(&self.home);
         command.args(arguments).stdin(Stdio::null());
+        // What a command saves in its working folder, such as a letter, is removed with the demo.
+        command.current_dir(self.home.parent().expect("a home is in the demo's folder"));
         Ok(command)
     }
 }
