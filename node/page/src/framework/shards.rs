@@ -9,6 +9,8 @@ use maud::{Markup, PreEscaped};
 pub const PREFIX: &str = "/shard/";
 /// The id of the refusal for a shard that does not answer.
 pub const AWAY: &str = "node-gateway-shard-away";
+/// The attributes whose value is the address of a screen.
+const ADDRESS_ATTRIBUTES: [&str; 4] = [" href=", " action=", " formaction=", " data-refresh="];
 
 /// Marks a request whose address named a shard.
 #[derive(Clone, Copy)]
@@ -57,7 +59,7 @@ pub fn leading_to(shard: Option<u8>, markup: &Markup) -> Markup {
     let (mut rewritten, mut is_address) = (Vec::new(), false);
     for piece in markup.0.split('"') {
         rewritten.push(if is_address && piece.starts_with('/') { on_shard(shard, piece) } else { piece.to_owned() });
-        is_address = [" href=", " action=", " formaction="].iter().any(|attribute| piece.ends_with(attribute));
+        is_address = ADDRESS_ATTRIBUTES.iter().any(|attribute| piece.ends_with(attribute));
     }
     PreEscaped(rewritten.join("\""))
 }
@@ -73,10 +75,12 @@ mod tests {
         let markup = html! {
             a href="/customers" {} a href="/customers/c-1/ask" {} a href="/requests/earlier" {}
             form action="/set?token=t" { input value="/data/a"; } p { r#" href="/data/b""# }
+            div data-refresh="/customers/c-1/values" {}
         };
         let expected = html! {
             a href="/customers" {} a href="/shard/2/customers/c-1/ask" {} a href="/requests/earlier" {}
             form action="/shard/2/set?token=t" { input value="/data/a"; } p { r#" href="/data/b""# }
+            div data-refresh="/shard/2/customers/c-1/values" {}
         };
         assert_eq!(leading_to(Some(2), &markup).0, expected.0);
     }

@@ -102,10 +102,15 @@ impl Story {
         browser.follow("#lent button");
         browser.awaits("dd mark", "8 rue des Glycines, 69003 Lyon");
         browser.look("customer-values");
-        // A move makes open screens refresh.
-        self.ana.does("set contact/me/name='Ana Besson'");
         until("the use is reported", 60, || self.ana.items("used").len() == 4);
         assert!(self.shows("Ana Martin"));
+
+        self.ana.does("set contact/me/name='Ana Besson'");
+        if browser.habits.scripts {
+            browser.awaits("main", "Ana Besson");
+            let uses = || self.ana.items("used").iter().map(|used| used["count"].as_u64().unwrap()).sum::<u64>();
+            until("the second reading is reported", 60, || uses() == 8);
+        }
         browser.follow("main .button");
         browser.go(&format!("{}/values?purpose=DeliveryOfGoods", self.customer));
         assert!(!self.shows("Glycines"), "a link shows no value");
@@ -247,6 +252,7 @@ impl Story {
         browser.follow(super::BUTTON);
         assert_eq!(self.shop.does("peers show 10042")["state"], "closed");
         let counts = Vec::from_iter(self.ana.items("used").iter().map(|used| used["count"].clone()));
-        assert_eq!(counts, [1, 1, 1, 1], "name, street, postcode and city were used once");
+        let readings = if self.browser.habits.scripts { 2 } else { 1 };
+        assert_eq!(counts, vec![1; 4 * readings], "each reading used name, street, postcode and city once");
     }
 }
