@@ -53,6 +53,8 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     let listed = help.lines().take_while(|line| !line.starts_with("Arguments") && !line.starts_with("Options"));
     let listed = listed.filter(|line| line.starts_with("  "));
     let below = listed.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().next());
+    // A comma comes before a command's other names.
+    let below = below.map(|word| word.trim_end_matches(','));
     let own = (!usage.contains("<COMMAND>")).then_some(line);
     own.into_iter().chain(below.flat_map(|word| commands(node, &format!("{words} {word}"), ask))).collect()
 }
@@ -60,8 +62,20 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
 #[test]
 fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() {
     /// These need no passphrase, or ask the node for nothing that it keeps.
-    const OPEN: [&str; 11] =
-        ["status", "decline", "revoke", "open", "mcp", "init", "run", "restore", "completions", "man", "passphrase"];
+    const OPEN: [&str; 12] = [
+        "status",
+        "decline",
+        "take-back",
+        "open",
+        "mcp",
+        "init",
+        "run",
+        "start",
+        "restore",
+        "completions",
+        "man",
+        "passphrase",
+    ];
     let world = World::new(Engine::Sled);
     let (ana, shop, desktop) = (ana(&world), world.vendor("Shop"), Desktop::new(&world, "desktop"));
     pair(&shop, &ana);
