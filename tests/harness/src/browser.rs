@@ -386,7 +386,10 @@ impl Browser {
 
     /// Takes the README's picture, if pictures are to be renewed. It has this browser's screen beside the shop's.
     pub fn illustrate_readme(&self, shop: &Self) {
-        let Some(documents) = pictured_documents().filter(|_| !self.habits.french) else { return };
+        if self.habits.french {
+            return;
+        }
+        let Some(documents) = pictured_documents() else { return };
         let (width, height) = README_SIDE;
         let mut page = "<body style='margin: 0; display: flex; gap: 20px; padding: 20px; background: #e4e8df; \
                         font: 600 20px Noto Sans; color: #151c18'>"

@@ -20,7 +20,10 @@ pub async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
         api.run(audit::Viewed(vec![None])).await?;
     }
 
-    let body = request.extensions.get::<Whole>().filter(|_| !route.is_upload);
+    if route.is_upload {
+        return Ok(());
+    }
+    let body = request.extensions.get::<Whole>();
     // The handler refuses a body that is not JSON.
     let Some(Ok(body)) = body.map(|body| serde_json::from_slice::<Value>(body.as_ref())) else { return Ok(()) };
     let accounts = accounts_in(&body);
