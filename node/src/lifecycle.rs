@@ -14,6 +14,7 @@ use allod_app::{
 };
 use allod_company::shards::HasShards;
 use allod_core::{
+    disk_space::Space,
     doctor::Check,
     failure::{Failure, NodeRefusal},
 };
@@ -22,7 +23,7 @@ use allod_daemon::{
     handle::StoreState,
     server::{gate::Inside, socket::GatewayUrl},
 };
-use allod_home::{disk_space::Space, vault_file::Key};
+use allod_home::vault_file::Key;
 use allod_messages::doctor::report;
 use allod_page::framework::Page;
 use allod_platform::process;
@@ -209,7 +210,12 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     checks.extend(allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences())).await?);
     if api.node().lease.confirm().is_ok() {
         checks.extend(allod_company::mirror::routes::examine(&api).await);
-        checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
+        if api.is_company() {
+            // The checks above have already named a lock or an unreadable store.
+            checks.extend(allod_company::checks::examine(&api).await.unwrap_or_default());
+        } else {
+            checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
+        }
         checks.extend(crate::limits::examine(&api).await);
         checks.extend(allod_company::review::examine(&api).await);
         checks.extend(damaged_company(&api).await);

@@ -35,6 +35,7 @@ mod moving;
 #[cfg(test)]
 mod new_keys;
 mod presence;
+mod recalling;
 mod resuming;
 mod ruling;
 #[cfg(test)]
@@ -58,6 +59,7 @@ use first_word::FirstWord;
 use former_homes::Probes;
 use moving::Search;
 use rand_core::CryptoRng;
+use recalling::Recalling;
 use sync::Heard;
 use waits::Waits;
 
@@ -151,6 +153,7 @@ struct Live {
     dialler: Dialler,
     denials: denials::Denials,
     keeper: Keeper,
+    recalling: Recalling,
     pairings: Pairings,
     waits: Waits,
     first_word: FirstWord,
@@ -235,6 +238,7 @@ impl Engine {
             dialler,
             denials: denials::Denials::default(),
             keeper: Keeper::new(now.running),
+            recalling: Recalling::new(now.running),
             pairings: Pairings::default(),
             waits: Waits::default(),
             first_word: FirstWord::default(),
@@ -418,18 +422,20 @@ impl Live {
                     continue;
                 }
                 self.denials.take_up(tx, relationship.id)?;
+                usage::totals::take_up(tx, &relationship)?;
                 if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
                     self.dialler.want(relationship.id, tx.now.running);
                 }
             }
         }
+        self.recalling.take_up(tx)?;
         self.review_boxes(tx)?;
         Ok(self.pairings.take_up(tx)?)
     }
 
     fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
         match event {
-            Event::Command { ticket, command } => self.command(tx, ticket, command),
+            Event::Command { ticket, command } => self.counted_command(tx, ticket, command),
             Event::Tick => self.tick(tx),
             Event::Listening { addresses } => {
                 self.listening(tx, addresses);
@@ -438,6 +444,7 @@ impl Live {
             Event::NetworkChanged => {
                 self.dialler.hurry_all(tx.now.running, tx.rng);
                 self.keeper.plan_all(tx.now.running);
+                self.recalling.keeper.plan_all(tx.now.running);
                 Ok(())
             }
             Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.probes.has(outbound_id) => {
@@ -460,6 +467,18 @@ impl Live {
             Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
                 self.search_ended(tx, outbound_id, Some(&bytes))
             }
+            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.recalling.has(outbound_id) => {
+                self.recall_connected(tx, link, outbound_id)
+            }
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id } if self.recalling.has(outbound_id) => {
+                self.recall_failed(tx, outbound_id)
+            }
+            Event::Answered { outbound_id, bytes } if self.recalling.has(outbound_id) => {
+                self.recall_answered(tx, outbound_id, &bytes)
+            }
+            Event::Stored { outbound_id } if self.recalling.has(outbound_id) => {
+                self.recall_posted(tx, outbound_id, true)
+            }
             Event::LinkUp { link, outbound_id } => self.link_up(tx, link, outbound_id),
             Event::Called { link, origin } => {
                 self.pairings.called(link, origin);
@@ -472,6 +491,17 @@ impl Live {
             Event::Stored { outbound_id } => self.posted(tx, outbound_id, true),
             Event::Failed { outbound_id } if self.keeper.has(outbound_id) => self.posted(tx, outbound_id, false),
             Event::Collected { peer, post } => self.collected(tx, peer, &post),
+            Event::CollectedAtCounter { post } => self.collect_recall(tx, None, &post),
+            Event::BoxOpened { peer, address } => {
+                if let Some(mut peer) = Relationship::find(tx, peer)? {
+                    peer.box_opened(tx, &address);
+                }
+                Ok(())
+            }
+            Event::BoxMissing { peer, address } => match Relationship::find(tx, peer)? {
+                Some(mut peer) => Ok(peer.box_missing(tx, &address)?),
+                None => Ok(()),
+            },
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
             Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
@@ -543,6 +573,8 @@ impl Live {
             self.tell_changes(tx, &received, &[])?;
         }
         self.tell_those_who_wait(tx)?;
+        self.read_notes(tx)?;
+        self.start_recalls(tx)?;
         self.follow_ended(tx)?;
         self.close_invitation_boxes(tx)?;
         for id in tx.take_touched() {

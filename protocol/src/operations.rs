@@ -1,5 +1,6 @@
 //! Operations that span several layers: imports, restores, answers to rights requests, and read-only views.
 
+pub mod backup;
 pub mod checks;
 pub mod customer_list;
 pub mod dealings;
@@ -7,8 +8,10 @@ pub mod fulfil;
 pub mod import;
 pub(crate) mod layout;
 pub(crate) mod listing;
+pub mod pruning;
 pub mod restore;
 pub mod review;
+pub mod revision;
 pub mod scan;
 pub mod shared;
 pub mod view;

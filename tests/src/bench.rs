@@ -12,6 +12,7 @@ pub mod change;
 pub mod column;
 pub mod customers;
 pub mod end_to_end;
+pub mod flood;
 pub mod health;
 pub mod import;
 pub mod machine;
@@ -43,7 +44,7 @@ type Workload = (&'static str, fn());
 
 /// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a
 /// slow disk.
-const WORKLOADS: [Workload; 14] = [
+const WORKLOADS: [Workload; 15] = [
     ("W9", bytes::run),
     ("W10", binary::run),
     ("TARIFFS", tariffs::run),
@@ -58,6 +59,7 @@ const WORKLOADS: [Workload; 14] = [
     ("BANK", bank::run),
     ("W7", start::run),
     ("PAGE", page::run),
+    ("FLOOD", flood::run),
 ];
 
 /// Runs the named workloads, or all.

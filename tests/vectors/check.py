@@ -354,8 +354,11 @@ def protocol_extras(check, file, _):
             signed = extra["domain"].encode() + un(file["tag"]) + b"\1" + u64(extra["until"])
             check.same(name, verifies(un(extra["key"]), b"allod/domain/1", signed, un(extra["signature"])), True)
         if case["outcome"] == "read" and case["number"] == 29:
-            signed = un(file["tag"]) + b"\1" + un(file["log"])
+            signed = un(file["tag"]) + b"\1" + un(file["log"]) + sha256(un(file["chain"]))
             check.same(name, verifies(un(extra["key"]), b"allod/restore/1", signed, un(extra["signature"])), True)
+        if case["outcome"] == "read" and case["number"] == 35:
+            signed = un(file["tag"]) + b"\1" + un(file["log"]) + un(file["readers_log"])
+            check.same(name, verifies(un(file["live_key"]), b"allod/live/1", signed, un(extra)), True)
     for case in file["cases"]:
         check.refused(case["name"], case["outcome"], read, case)
 

@@ -298,8 +298,8 @@ PAIR_ANSWER = Enum(Second=Struct(attempt=ID, noise=OPEN), Fourth=Struct(noise=OP
                    Used=None, Expired=None, Failed=None, Issued=Struct(ciphertext=OPEN, sealed=OPEN, signature=OPEN),
                    Withdrawn=Struct(signature=OPEN), NoSuchCode=None, Busy=None)
 SESSION_REQUEST = Enum(Hello=Struct(route=ID, generation=U32, session=ID, noise=OPEN),
-                       Sealed=Struct(session=ID, counter=U64, sealed=OPEN))
-SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None)
+                       Sealed=Struct(session=ID, counter=U64, sealed=OPEN), Recall=Struct(recall=OPEN))
+SESSION_ANSWER = Enum(Welcome=Struct(noise=OPEN), Sealed=Struct(sealed=OPEN), Unknown=None, Receipt=Struct(sealed=OPEN))
 WIRE_BODY = Struct(kind=U16, at=U64, acknowledged=ACKNOWLEDGED, bytes=OPEN)
 PROFILE = Struct(name=STRING, kind=NODE, addresses=Many(STRING), mailbox=U8)
 CELL_REF = Struct(selector=U16, record=Maybe(ID), epoch=U32, version=U64, gone=Bool())
@@ -581,6 +581,7 @@ def _is_box_list(boxes):
 
 
 Extra = collections.namedtuple("Extra", "on type within_limits")
+SWEEP = Struct(id=ID, at=U64)
 EXTRA = Tuple(U16, OPEN)
 def _is_recipient_name(name):
     return name != "" and _fits(name, 64) and not any(ord(c) < 32 or 127 <= ord(c) < 160 for c in name)
@@ -611,10 +612,15 @@ EXTRAS = {
                   len(tallies) <= 256 and all(len(one["fields"]) <= 512 for one in tallies) for tallies in (outcome["done"], outcome["kept"]))),
     19: Extra((16,), Struct(systems=Many(SYSTEM_OUTCOME), given_back=TALLIES), _is_covered),
     21: Extra((14,), Many(U16), lambda lines: len(lines) <= 256 and all(one < other for one, other in zip(lines, lines[1:]))),
-    23: Extra((1, 2), Many(Struct(market=STRING, name=ID)), _is_box_list),
+    23: Extra((1, 2, 21), Many(Struct(market=STRING, name=ID)), _is_box_list),
     25: Extra((5, 7), Many(Struct(name=STRING, site=STRING, selectors=Many(U16))), _are_recipients),
     27: Extra((14,), STRING, _is_recipient_name),
-    29: Extra((2,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
+    29: Extra((21,), Struct(key=HASH, signature=OPEN), lambda proof: len(proof["signature"]) == 64),
+    31: Extra((1, 2, 21), HASH, lambda key: True),
+    33: Extra((1, 2, 21), Many(Struct(market=STRING, name=ID)), lambda boxes: _is_box_list(boxes) and len(boxes) <= 3),
+    35: Extra((21,), OPEN, lambda signature: len(signature) == 64),
+    37: Extra((7, 21), Many(SWEEP), lambda sweeps: 1 <= len(sweeps) <= 8),
+    39: Extra((34,), Many(Struct(grant=ID, is_taken_back=Bool(), is_kept=Bool())), lambda loans: 1 <= len(loans) <= 6_144),
 }
 
 

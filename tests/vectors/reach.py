@@ -1,15 +1,17 @@
-"""Section 27 of docs/PROTOCOL.md: boxes and kept messages."""
+"""Sections 15.4 and 27 of docs/PROTOCOL.md: recalls, boxes and kept messages."""
 
 import base64
 
-from codec import BODIES, OPEN, SYNC, U64, Many, Struct, decode, encode, is_market, raw
+from codec import BODIES, OPEN, SWEEP, SYNC, U64, Enum, Many, Maybe, Struct, decode, encode, is_market, raw
 from pairing import read_invitation
 from primitives import Refused, derive, hmac, sha256, verifies, verify_key
 from sealing import aad, sealed_with, u64, unseal
 
 KEPT = Struct(at=U64, sync=SYNC)
 LOANS = Many(Struct(at=U64, revoked=BODIES[10]))
-RECALL = Struct(loans=LOANS, signature=OPEN)
+RECALL = Struct(loans=LOANS, sweep=Maybe(SWEEP), signature=OPEN)
+OUTCOMES = Many(Enum(Unknown=None, Ended=None, Purged=None))
+RECEIPT = Struct(outcomes=OUTCOMES, signature=OPEN)
 POST_OF_KEPT = b"\1\0\6"
 
 
@@ -51,18 +53,52 @@ def open_kept(post, key, bound_to):
 
 
 def open_recall(post, key, bound_to, lender):
-    recall = decode(RECALL, unseal(key, "allod/kept/1", bound_to, post[19:], "steps"), 16_000)
+    recall = decode(RECALL, unseal(key, "allod/kept/1", bound_to, post[16:], "steps"), 16_000)
     revoked = [loan["revoked"] for loan in recall["loans"]]
-    if not verifies(lender, b"allod/recall/1", bound_to + encode(LOANS, recall["loans"])[2:], raw(recall["signature"])):
+    signed = bound_to + encode(LOANS, recall["loans"])[2:] + encode(Maybe(SWEEP), recall["sweep"])[2:]
+    if not verifies(lender, b"allod/recall/1", signed, raw(recall["signature"])):
         raise Refused("dropped")
     if len({one["grant"] for one in revoked}) < len(revoked) or not all(1 <= len(one["selectors"]) <= 256 for one in revoked):
         raise Refused("dropped")
     return recall
 
 
+def open_receipt(sealed, key, bound_to, recall, holder):
+    receipt = decode(RECEIPT, unseal(key, "allod/kept/1", bound_to, sealed, "steps"), 16_000)
+    signed = bound_to + raw(recall["signature"]) + encode(OUTCOMES, receipt["outcomes"])[2:]
+    if not verifies(holder, b"allod/recall-receipt/1", signed, raw(receipt["signature"])):
+        raise Refused("dropped")
+    if len(receipt["outcomes"]) != len(recall["loans"]):
+        raise Refused("dropped")
+    return receipt
+
+
+def _check_recall(check, recall):
+    un = bytes.fromhex
+    key = derive(un(recall["restore_psk"]), b"allod/recall-key/1")
+    lender = verify_key(un(recall["signing_seed"]))
+    bound_to = aad(b"recall", un(recall["tag"]), b"\1")
+    plain = encode(RECALL, recall["content"])
+    sealed = sealed_with(sha256(b"vector dice recall"), key, "allod/kept/1", bound_to, plain, "steps")
+    check.same("recall", un(recall["route"]) + sealed, recall["bytes"])
+    opened = open_recall(un(recall["bytes"]), key, bound_to, lender)
+    check.same("opened recall", encode(RECALL, opened), plain.hex())
+    for case in recall["refused"]:
+        check.refused(case["name"], "dropped", open_recall, un(case["bytes"]), key, bound_to, lender)
+
+    receipt = recall["receipt"]
+    holder = verify_key(un(recall["live_key_seed"]))
+    bound_to = aad(b"recall-receipt", un(recall["tag"]), b"\1")
+    plain = encode(RECEIPT, receipt["content"])
+    check.same("receipt", sealed_with(sha256(b"vector dice receipt"), key, "allod/kept/1", bound_to, plain, "steps"), receipt["bytes"])
+    check.same("opened receipt", encode(RECEIPT, open_receipt(un(receipt["bytes"]), key, bound_to, opened, holder)), plain.hex())
+    for case in receipt["refused"]:
+        check.refused(case["name"], "dropped", open_receipt, un(case["bytes"]), key, bound_to, opened, holder)
+
+
 def protocol_reach(check, file, _):
     box, kept, un = file["box"], file["kept"], bytes.fromhex
-    seed = derive(un(box["signing_seed"]), b"allod/box-seed/1")
+    seed = derive(un(box["live_seed"]), b"allod/box-seed/1")
     secret, slot = hmac(seed, b"allod/box-secret/1", box["market"].encode()), hmac(seed, b"allod/kept-slot/1")[:16]
     check.same("secret", secret, box["secret"])
     check.same("name", sha256(b"allod/box/1", secret)[:16], box["name"])
@@ -83,11 +119,4 @@ def protocol_reach(check, file, _):
     check.same("opened", encode(KEPT, open_kept(un(kept["post"]), key, bound_to)), plain.hex())
     for case in file["refused"]:
         check.refused(case["name"], "dropped", open_kept, un(case["post"]), key, bound_to)
-    recall, lender = file["recall"], verify_key(un(box["signing_seed"]))
-    bound_to = aad(b"recall", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))
-    plain = encode(RECALL, recall["content"])
-    sealed = sealed_with(sha256(b"vector dice recall"), key, "allod/kept/1", bound_to, plain, "steps")
-    check.same("recall", POST_OF_KEPT + hmac(seed, b"allod/recall-slot/1")[:16] + sealed, recall["post"])
-    check.same("opened recall", encode(RECALL, open_recall(un(recall["post"]), key, bound_to, lender)), plain.hex())
-    for case in recall["refused"]:
-        check.refused(case["name"], "dropped", open_recall, un(case["post"]), key, bound_to, lender)
+    _check_recall(check, file["recall"])

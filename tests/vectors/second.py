@@ -167,6 +167,9 @@ class Vendor:
 
     def serve(self, data):
         (case, said), = decode(SESSION_REQUEST, data, MIB).items()
+        if case == "Recall":
+            # Recalls are optional for a holder: the revocation comes in the log too.
+            return encode(SESSION_ANSWER, "Unknown")
         if case == "Hello":
             if said["route"] != self.route or said["generation"] != 0:
                 return None

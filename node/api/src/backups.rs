@@ -38,11 +38,15 @@ operations! {
     /// The backup that a market keeps.
     GET "/v1/backups/market" ShowMarketBackup -> MarketBackupJson;
 
-    /// Stores a backup at this market now, and again after each change. Whoever has the 24 words can fetch and open it.
-    /// If this one fails, nothing changes. Otherwise one at another market is deleted. It is refused for a company.
-    POST "/v1/backups/market" SetMarketBackup(market: String) -> MarketBackupJson;
+    /// Stores a backup at this market and at the person's own markets, now and after each change. Whoever has the 24
+    /// words can fetch and open it. It replaces that of any other device with these words. If this one fails, nothing
+    /// changes. Otherwise those at other markets are deleted. It is refused for a company.
+    POST "/v1/backups/market" SetMarketBackup(market: String) {
+        /// Up to two further markets that keep it too.
+        also: Option<Vec<String>>,
+    } -> MarketBackupJson;
 
-    /// Stops that, and deletes the backup as soon as its market answers.
+    /// Stops that, and deletes the backups as soon as their markets answer. A newer one of another device stays.
     POST "/v1/backups/market/stop" StopMarketBackup -> MarketBackupJson;
 }
 
@@ -50,10 +54,12 @@ states! {
     /// How the backup at a market compares with the home.
     pub enum MarketBackupState {
         Off = "off",
+        Checking = "checking",
         Current = "current",
         Behind = "behind",
         Failing = "failing",
         TooLarge = "too_large",
+        Superseded = "superseded",
         Restored = "restored",
     }
 }
@@ -76,7 +82,7 @@ json_structs! {
         problem: Option<String>,
         /// Whether the folder is on the same disk as the home, and would be lost with it.
         same_disk: bool,
-        /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
+        /// Whether this is a company's home, whose backups keep its records about customers, but no lent value.
         holds_lent: bool,
         /// The folder that was used until this home was restored. No backups are made until one is chosen again.
         before_restore: Option<String>,
@@ -84,14 +90,19 @@ json_structs! {
         market?: Option<MarketBackupJson>,
     }
 
-    /// The backup at a market.
+    /// The backup at a market. With several markets, it is about the one that is worst off.
     pub struct MarketBackupJson {
-        /// `off`; `current`; `behind` while a change is on its way; `failing` if the market does not take it;
-        /// `too_large`; or `restored`: this home was restored, and renews nothing until a market is chosen again.
+        /// `off`; `checking` until the market has answered after a start; `current`; `behind` while a change is on its
+        /// way; `failing` if the market does not take it; `too_large`; `superseded` if another device has stored a
+        /// newer one; or `restored`: this home was restored. The last two renew nothing until a market is chosen again.
         state: Word<MarketBackupState> as String,
         market: Option<String>,
         /// The time of the backup that is there. It is absent if this home does not know it, or has deleted it.
         last: Option<Time>,
+        /// The other markets that have a current backup.
+        also: Vec<String>,
+        /// The peers of whose history, messages or gifts the backup leaves some out, so that it fits.
+        shortened: Vec<String>,
         /// The markets that have not yet confirmed the deletion of an earlier backup.
         deleting: Vec<String>,
     }
@@ -106,10 +117,11 @@ json_structs! {
 }
 
 impl MarketBackupJson {
-    /// Whether it holds the home as it is, or will in a moment.
+    /// Whether it holds the home as it is, or nothing is known that keeps it from being renewed.
     #[must_use]
     pub fn is_kept_up(&self) -> bool {
-        matches!(self.state.known(), Some(MarketBackupState::Current | MarketBackupState::Behind))
+        use MarketBackupState::{Behind, Checking, Current};
+        matches!(self.state.known(), Some(Checking | Current | Behind))
     }
 
     /// The id of the sentence about it, which takes the facts `market` and `kept`.

@@ -16,6 +16,10 @@ operations! {
     /// The counter codes that are not withdrawn, newest first.
     GET "/v1/codes" ListCodes -> Items<CodeJson>;
 
+    /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to new boxes. Each
+    /// gets a successor with the same ask, addresses and app, and with the present markets. The answer lists these.
+    POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
+
     /// Withdraws a counter code. Those who came by it stay connected.
     DELETE "/v1/codes/{id}" RemoveCode[id] -> WithdrawnCodeJson;
 }
@@ -52,6 +56,10 @@ json_structs! {
         addresses: Vec<String>,
         /// The markets that it names and that are still ours. Without one, no phone can use it.
         markets?: Vec<String>,
+        /// Present if it names markets and none of them is still ours, so that phones can no longer use it.
+        dead_for_phones?: bool,
+        /// The id of the code that it has just replaced.
+        replaces?: Option<String>,
         /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of its addresses and
         /// markets that are still ours can be called, by their form. Nothing was tried.
         reach: Word<CodeReach> as String,
@@ -78,6 +86,15 @@ impl CodeJson {
     #[must_use]
     pub fn drawn(&self) -> &String {
         self.link.as_ref().unwrap_or(&self.code)
+    }
+
+    /// The id of the message that says why no phone can use it, if that is so.
+    #[must_use]
+    pub fn phones_message(&self) -> Option<&'static str> {
+        if self.dead_for_phones {
+            return Some("code-dead-for-phones");
+        }
+        self.markets.is_empty().then_some("code-no-phones")
     }
 
     /// Where its link leads.

@@ -2,7 +2,7 @@
 
 pub use allod_protocol::exchanges::devices::LinkState;
 use allod_protocol::{
-    exchanges::devices::{DeviceView, Loan},
+    exchanges::devices::{DeviceLoan, DeviceView},
     sharing::grant::overlap,
     step::command::Delivery,
 };
@@ -29,7 +29,8 @@ json_structs! {
         /// With `blocked`: whether that was done here. Otherwise the device did it, or a restore.
         blocked_here?: bool = device.is_blocked_here,
         last_seen: Option<Time>,
-        /// Its active loans, as it last listed them. After we block it, they stay listed for 90 days.
+        /// The loans that their holders may still read, as it last listed them. After we block it, they stay listed for
+        /// 90 days.
         loans: Vec<DeviceLoanJson> = device.loans.into_iter().map(DeviceLoanJson::of).collect(),
         /// How many more loans it has.
         unlisted: u64 = device.unlisted.into(),
@@ -49,6 +50,11 @@ json_structs! {
         until: Option<Time>,
         /// Whether we have asked that device to take it back.
         requested: bool,
+        /// Whether that device has taken it back, and the holder has not heard that yet.
+        taken_back?: bool,
+        /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at a market) or
+        /// `delivered`.
+        delivery?: Option<Word<Delivery>> as Option<String>,
     }
 
     /// A detail of `contact/me` as another device has it.
@@ -90,10 +96,17 @@ impl DeviceLoanJson {
         self.selectors.iter().filter(|selector| paths.iter().any(|path| covers(selector, path))).cloned().collect()
     }
 
-    fn of((loan, requested): (Loan, bool)) -> Self {
-        let Loan { grant, peer, selectors, purpose, until } = loan;
-        let (grant, selectors, purpose) = (grant.to_string(), to_texts(selectors), purpose.to_string());
-        Self { grant, peer, selectors, purpose, until: until.map(Time), requested }
+    fn of(DeviceLoan { loan, is_requested, is_taken_back, delivery }: DeviceLoan) -> Self {
+        Self {
+            grant: loan.grant.to_string(),
+            peer: loan.peer,
+            selectors: to_texts(loan.selectors),
+            purpose: loan.purpose.to_string(),
+            until: loan.until.map(Time),
+            requested: is_requested,
+            taken_back: is_taken_back,
+            delivery: Some(delivery.into()),
+        }
     }
 }
 

@@ -7,7 +7,10 @@ use crate::{DoneJson, Items, PeerJson, Time, Word};
 
 operations! {
     /// Names our domain to all peers from now on, and looks whether its file is in place.
-    POST "/v1/domain" ProveDomain(domain: String) -> OwnDomainJson;
+    POST "/v1/domain" ProveDomain(domain: String) {
+        /// Replaces the domain's key, which every earlier backup holds. Customers are warned until the file names it.
+        new_key: bool,
+    } -> OwnDomainJson;
 
     /// Our domain, and whether its file is in place.
     GET "/v1/domain" ShowDomain {

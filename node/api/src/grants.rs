@@ -3,9 +3,10 @@
 pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
     model::{path::Selector, time::Timestamp},
+    sharing::usage::totals::TotalsView,
     step::command::{
-        Answer, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant, RevokedView, Unconfirmed, Unusual,
-        UsedView,
+        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant, RevokedView, Unconfirmed,
+        Unusual, UsedView,
     },
 };
 
@@ -45,8 +46,11 @@ operations! {
         after: Option<String>,
     } -> Items<GrantJson>;
 
-    /// One grant with its entries and uses.
-    GET "/v1/grants/{id}" ShowGrant[id] -> GrantDetailJson;
+    /// One grant with its entries and uses. Of the peer's entries, it has those in the last 64 KiB of its log.
+    GET "/v1/grants/{id}" ShowGrant[id] {
+        /// Leaves out the entries and the uses.
+        brief: bool,
+    } -> GrantDetailJson;
 
     /// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.
     POST "/v1/grants/{id}/give-back" GiveBack[id] {
@@ -57,13 +61,16 @@ operations! {
     /// Takes a grant back, durably, before it answers.
     POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson;
 
-    /// How what is lent was used. A company with more than 1,000 customers lists them one after the other.
+    /// How what is lent was used. It lists one peer after the other, and each page is in the order of time.
     GET "/v1/used" ListUses {
         since: Option<String>,
         peer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
     } -> Items<UsedJson>;
+
+    /// The totals of the uses that one peer has reported. They cost the same however many these are.
+    GET "/v1/used/{name}" ShowUseTotals[name] -> UseTotalsJson;
 
     /// Who holds this field, or what this peer holds: both directions.
     GET "/v1/access" ShowAccess {
@@ -114,6 +121,9 @@ json_structs! {
         /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has
         /// no record of the grant since a restore.
         unconfirmed?: Option<Word<Unconfirmed>> as Option<String>,
+        /// For a grant of ours: how far it has come, or its end once any of it was taken back. `queued` (not sent yet),
+        /// `kept` (waiting at a market), `delivered`, or `confirmed` (the holder says that it removed its copy).
+        delivery?: Option<Word<Delivery>> as Option<String>,
         /// Hex of the agreement's hash.
         agreement: String,
         last_delivery: Option<Time>,
@@ -178,6 +188,40 @@ json_structs! {
         usual: u64,
     }
 
+    /// How a peer has used what we lend, by its own reports.
+    pub struct UseTotalsJson {
+        /// The months that had a use, oldest first. The fields of a record that were read together count once.
+        months: Vec<UseMonthJson>,
+        /// The uses in the last of these months. After 64 lines, further uses are counted without their reason.
+        tallies: Vec<UseTallyJson>,
+        /// The selectors of running loans whose values the peer keeps in its own database.
+        kept: Vec<String>,
+        /// The selectors that the peer has ever downloaded into a file.
+        downloads: Vec<UseDownloadJson>,
+    }
+
+    /// The uses of one month.
+    pub struct UseMonthJson {
+        /// `YYYY-MM`, in UTC.
+        month: String,
+        count: u64,
+        unusual?: Option<UnusualJson>,
+    }
+
+    /// How often a field was used for one purpose and reason.
+    pub struct UseTallyJson {
+        path: String,
+        purpose: String,
+        reason?: Option<String>,
+        count: u64,
+    }
+
+    /// When a field was last downloaded.
+    pub struct UseDownloadJson {
+        path: String,
+        at: Time,
+    }
+
     /// What was lent.
     pub struct GrantedJson from granted: GrantedView {
         grant: String,
@@ -191,6 +235,36 @@ json_structs! {
         /// The id of its agreement, unless that is the built-in one.
         signed?: Option<String>,
         told: Vec<ToldJson> = Vec::new(),
+    }
+}
+
+impl From<Answer<TotalsView>> for UseTotalsJson {
+    fn from((totals, _): Answer<TotalsView>) -> Self {
+        let months = totals.months.into_iter().map(|one| UseMonthJson {
+            month: format!("{:04}-{:02}", one.year, one.month),
+            count: one.count,
+            unusual: one.unusual.map(Into::into),
+        });
+        let tallies = totals.tallies.into_iter().map(|((path, purpose, reason), count)| UseTallyJson {
+            path,
+            purpose: purpose.to_string(),
+            reason: (!reason.is_empty()).then_some(reason),
+            count,
+        });
+        Self {
+            months: months.collect(),
+            tallies: tallies.collect(),
+            kept: totals.kept.iter().map(Selector::text).collect(),
+            downloads: totals.downloads.into_iter().map(|(path, at)| UseDownloadJson { path, at: Time(at) }).collect(),
+        }
+    }
+}
+
+impl UseTotalsJson {
+    /// The uses of a usual month, if the newest month is far above that.
+    #[must_use]
+    pub fn exceeded(&self) -> Option<u64> {
+        Some(self.months.last()?.unusual.as_ref()?.usual)
     }
 }
 

@@ -19,6 +19,9 @@ operations! {
     /// What happened last, newest first. Keys, values and addresses that nodes exchange by themselves are left out.
     GET "/v1/latest" ReadLatest { peer: Option<String>, skip: Option<usize>, limit: Option<usize> } -> Items<EntryJson>;
 
+    /// The same, from only the last 64 KiB of what each side has written, so that no peer can make it slow.
+    GET "/v1/recent" ReadRecent { peer: Option<String>, limit: Option<usize> } -> Items<EntryJson>;
+
     /// Checks chains and signatures of all logs, or of one peer's.
     GET "/v1/verify" VerifyLogs { peer: Option<String> } -> VerifiedJson;
 }

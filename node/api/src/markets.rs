@@ -1,6 +1,6 @@
 //! The markets that this node uses.
 
-use crate::Items;
+use crate::{Items, Time};
 
 operations! {
     /// Our markets. Each is asked first, for at most five seconds.
@@ -20,8 +20,12 @@ operations! {
         proxy: Option<String>,
     } -> Items<MarketJson>;
 
-    /// Stops using a market.
+    /// Stops using a market. Our boxes there are still read for each peer whose loans to us run.
     POST "/v1/markets/remove" RemoveMarket(market: String) -> Items<MarketJson>;
+
+    /// The customers whose box a market has lost, who still lend something and have not been heard since. They may have
+    /// left a revocation in it.
+    GET "/v1/checks/lost-boxes" ListLostBoxes -> Items<LostBoxJson>;
 }
 
 json_structs! {
@@ -36,5 +40,14 @@ json_structs! {
         areas: Vec<String>,
         /// The proxy, without its user name and password.
         proxy?: Option<String>,
+    }
+
+    /// A customer whose box a market has lost.
+    pub struct LostBoxJson {
+        id: String,
+        peer: String,
+        market: String,
+        /// When the loss was noticed.
+        found: Time,
     }
 }

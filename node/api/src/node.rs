@@ -23,6 +23,10 @@ operations! {
     /// The limits that others have made this node, or another shard, reach since it started.
     GET "/v1/limits" ListLimits -> Items<LimitJson>;
 
+    /// On a company's node: the checks that Today, `doctor` and the metrics share, with those that fail on another
+    /// shard. It calls no market.
+    GET "/v1/checks" ListChecks -> Items<CheckJson>;
+
     /// Is it up, where, with whom, how much is in it.
     GET "/v1/status" ShowStatus {
         /// Leaves out the counts, which read all relationships

@@ -4,7 +4,7 @@ use allod_formats::time_text;
 use allod_protocol::{
     model::value::Type,
     operations::dealings::Dealings,
-    step::command::{Concern, DoubtView, PeerState, PeerView, Unrecognised, Untold, Via},
+    step::command::{Concern, Delivery, DoubtView, PeerState, PeerView, Unrecognised, Untold, Via},
     wire::body::NodeKind,
 };
 
@@ -67,9 +67,16 @@ operations! {
     /// when it next connects.
     POST "/v1/peers/{name}/accept-backup" AcceptBackup[name] -> ResumedJson;
 
+    /// Lets this one relationship use markets that the peer has named. This request is the consent to contact them.
+    POST "/v1/peers/{name}/markets" FollowMarkets[name](
+        /// Some of its `other_markets`. Only the first three count.
+        markets: Vec<String>,
+    ) -> PeerJson;
+
     /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
     POST "/v1/peers/{name}/revoke" RevokePeer[name] {
-        /// All that is lent to the peer where none is named.
+        /// All that is lent to the peer where none is named, also by other copies of this home. `revoked` lists only
+        /// the grants that this copy knows, and may then be empty.
         selectors: Vec<String>,
     } -> RevokedJson;
 }
@@ -105,9 +112,11 @@ json_structs! {
         via: Option<Word<Via>> as Option<String>,
         /// The markets at which both sides have a box.
         markets?: Vec<String>,
-        /// Its other markets, which this node does not contact.
+        /// The other markets that it has signed or lists at its proven domain, which this node does not contact.
         other_markets?: Vec<String>,
-        /// It is offline, and has neither a public address nor a market in common with this node.
+        /// Up to three of those that are worth following, because no direct connection works.
+        offered_markets?: Vec<String> = Vec::new(),
+        /// It is offline, and only a market that this node does not use yet could reach it.
         needs_market?: bool = false,
         /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
         /// once.
@@ -122,6 +131,8 @@ json_structs! {
         state: Word<PeerState> as String,
         /// It is frozen since this home is an older copy than the peer knows.
         knows_newer?: bool,
+        /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
+        may_hold_unlisted?: bool,
         /// It is a company that has not said that it reads requests.
         needs_letters?: bool,
         /// Doubts about who one of the two sides is, after somebody restored a backup.
@@ -148,6 +159,12 @@ impl PeerJson {
     #[must_use]
     pub fn is_within_reach(&self) -> bool {
         self.online || self.next_visit.is_some()
+    }
+
+    /// Whether it says that it restored a backup, and gets no values for now.
+    #[must_use]
+    pub fn is_paused(&self) -> bool {
+        self.doubts.iter().any(|doubt| doubt.id == DoubtJson::PAUSED)
     }
 
     /// Whether it is a company that the node tried and failed to reach, and that probably still knows it.
@@ -205,7 +222,14 @@ impl DoubtJson {
 json_structs! {
     /// What was taken back from a peer that has not heard of it.
     pub struct UntoldJson from untold: Untold {
+        /// It may be empty with `everything`.
         selectors: Vec<String>,
+        /// All was taken back, and the peer may hold more than `selectors` from another copy of this home.
+        everything?: bool = untold.is_everything,
+        /// `queued` (not sent yet) or `kept` (waiting at a market), for the one that has come least far.
+        delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
+        /// No market took the last post.
+        market_failing?: bool = untold.is_market_failing,
         /// When the peer was last heard.
         since: Time,
         /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.

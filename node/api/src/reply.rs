@@ -61,10 +61,10 @@ json_structs! {
     #[derive(Debug)]
     pub struct ToldJson from told: DeliveryStatus {
         peer: String,
-        /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
+        /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
         state: Word<Delivery> as String,
-        /// Why it is queued: `offline`, `unanswered`, `unrecognised`, `suspended`, `paused`, `contested`, `older_copy`
-        /// or `forked`. The last three never go out.
+        /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`, `unrecognised`, `suspended`,
+        /// `paused`, `paused_there`, `contested`, `older_copy` or `forked`. The last three let only revocations out.
         because?: Option<Word<Hindrance>> as Option<String>,
     }
 }

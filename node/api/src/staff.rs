@@ -60,6 +60,14 @@ operations! {
         limit: Option<usize>,
         after: Option<String>,
     } -> Items<AuditJson>;
+
+    /// Records an act of a login that reaches no other operation, such as a screen that its role does not allow.
+    POST "/v1/audit" AuditAttempt(
+        /// What was done or tried, in at most 128 bytes.
+        operation: String,
+    ) {
+        refused: bool,
+    } -> crate::DoneJson;
 }
 
 json_structs! {
@@ -116,13 +124,14 @@ json_structs! {
         /// The id of the login or the key.
         by_id?: Option<String>,
         /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`, `answered` or
-        /// `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`, `connected`, `disconnected` or `changed`.
+        /// `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`, `connected`, `disconnected`, `changed`
+        /// or `refused`.
         deed: Word<Deed> as String,
         /// The customer's id. An export has none.
         person?: Option<String>,
         name?: Option<String>,
         purpose?: Option<String>,
-        /// Up to twelve of the paths that were read.
+        /// Up to twelve of the paths that were read, the records that were given, or the operations that were called.
         paths: Vec<String>,
         count: u64,
         from: Time,

@@ -69,8 +69,10 @@ async fn revoke_on_device(api: Api, RevokeOnDevice { grant }: RevokeOnDevice) ->
 }
 
 /// Tells linked devices of each change, until the node stops.
+///
+/// Telling them wakes this task once more. It then finds nothing new, and writes nothing.
 pub async fn keep_up(api: Api) {
-    let mut changes = api.event_buffer().changes.own();
+    let mut changes = api.event_buffer().changes.deliveries();
     let telling = async {
         while !api.is_company() {
             // A locked node does nothing, and is woken when it is unlocked.

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use allod_api::{
     FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend, ListGrants, ListUses,
-    PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, UsedJson, convert_all, told,
+    PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, ShowUseTotals, UsedJson, convert_all, told,
 };
 use allod_protocol::{
     operations::view,
-    sharing::terms::choice::Loan,
+    sharing::{terms::choice::Loan, usage::totals::UseTotals},
     step::command::{self, GrantState, Lending, Missing, Mode, Page},
 };
 
@@ -33,6 +33,7 @@ pub fn routes() -> Routes {
             revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
             give_back,
             used,
+            use_totals = |ShowUseTotals { name }| Ok(UseTotals(name)),
             access
         ]
     )
@@ -84,7 +85,11 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     Ok(Items::all(fields))
 }
 
-async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetailJson> {
+async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<GrantDetailJson> {
+    if brief {
+        let grant = api.output(view::OneGrant(id)).await?.into();
+        return Ok(GrantDetailJson { grant, entries: Vec::new(), used: Vec::new() });
+    }
     let (grant, entries, used) = api.output(view::GrantDetail { grant: id }).await?;
     Ok(GrantDetailJson {
         grant: grant.into(),
@@ -94,7 +99,7 @@ async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetai
 }
 
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
-    let (grant, _, _) = api.output(view::GrantDetail { grant: id.clone() }).await?;
+    let grant = api.output(view::OneGrant(id.clone())).await?;
     let removes = remove && grant.mode == Mode::Give;
     let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
     if !removes || grant.state == GrantState::Active {
@@ -120,17 +125,19 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
     let since = read_optional_time(&request.since)?;
-    let mut page = page(request.limit, request.after)?;
-    #[cfg(not(target_arch = "wasm32"))]
-    if api.is_company() && peer.is_none() {
-        return Ok(Items::of(crate::listings::page(&api, view::stepwise::Used(since), page).await?));
+    let Page { limit, mut after } = page(request.limit, request.after)?;
+    let mut items = Vec::new();
+    // A step searches only some reports for those since a time, so that other commands get their turn.
+    loop {
+        let page = Page { limit: limit - items.len(), after };
+        let found = api.output(view::Used { peer: peer.clone(), since, page }).await?;
+        items.extend(found.items);
+        after = found.next;
+        if after.is_none() || items.len() == limit {
+            items.sort_by_key(|used| used.at);
+            return Ok(Items { items: convert_all(items), next: after });
+        }
     }
-    if let Some(since) = since.filter(|_| page.after.is_none()) {
-        // The list is in order of time, and its cursor counts the lines to skip.
-        let all = api.output(view::Used { peer: peer.clone(), page: Page::ALL }).await?;
-        page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
-    }
-    api.answer(view::Used { peer, page }).await
 }
 
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {

@@ -2,7 +2,9 @@
 //!
 //! Values are never shown.
 
-use allod_api::{EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, Time, VerifiedJson, VerifyLogs};
+use allod_api::{
+    EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, ReadRecent, Time, VerifiedJson, VerifyLogs,
+};
 use allod_core::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::{
@@ -14,7 +16,7 @@ use serde_json::{Map, Value};
 use crate::server::{Api, Reply, Routes, page, read_optional_time};
 
 pub fn routes() -> Routes {
-    routes!("log", [log, latest, verify])
+    routes!("log", [log, latest, recent, verify])
 }
 
 /// Returns a message's English text, and its id and facts.
@@ -69,6 +71,15 @@ async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
         return Ok(entries(crate::listings::latest(&api, skip, limit).await?));
     }
     Ok(entries(api.output(view::Latest { peer, skip, limit }).await?))
+}
+
+async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items<EntryJson>> {
+    let limit = page(limit, None)?.limit;
+    #[cfg(not(target_arch = "wasm32"))]
+    if api.is_company() && peer.is_none() {
+        return Ok(entries(crate::listings::latest(&api, 0, limit).await?));
+    }
+    Ok(entries(api.output(view::Recent { peer, limit }).await?))
 }
 
 async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {

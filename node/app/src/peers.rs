@@ -1,18 +1,18 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson, RenamePeer,
-    SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson, to_texts,
+    ChangesJson, DomainJson, FollowMarkets, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson,
+    RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson, to_texts,
 };
-use allod_core::domain_file::key_text;
+use allod_core::{domain_file::key_text, failure::NodeRefusal};
 use allod_protocol::{
-    model::{address::any_is_open_to_all, time::Timestamp},
+    model::{address::any_is_open_to_all, limits::MARKETS_MAX, market::MarketUrl, time::Timestamp},
     operations::{
         customer_list::Label,
         view::{self, AllUntold},
     },
-    peer::domain::Standing,
-    step::command::{self, Direction, GrantView, PeerState, PeerView},
+    peer::{domain::Standing, reach},
+    step::command::{self, Direction, GrantView, NodeKind, PeerState, PeerView, Via},
 };
 
 use crate::{
@@ -34,6 +34,7 @@ pub fn routes() -> Routes {
             rename = |RenamePeer { name, to }| Ok(command::Rename { old: name, new: to }),
             peer_account,
             peer_customer,
+            follow_markets,
             sync
         ]
     )
@@ -43,27 +44,69 @@ pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     ProblemJson { id: id.into(), message: allod_messages::english(id).0, at: Time(at), peer: None }
 }
 
-/// Whether calls to this peer fail, and it has neither a public address nor a market in common with us. One that
-/// gives out only this machine's own addresses is here, or never wanted to be called.
+/// Whether calls to this peer fail, and only a market that we do not use could help. One that gives out only this
+/// machine's own addresses is here, or never wanted to be called.
 #[must_use]
 pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
+    let has_other = !peer.other_markets.is_empty();
     // One that we have left still has to hear of it.
-    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
-    let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
-    let is_elsewhere = peer.last_problem.is_some() && !is_here || !peer.other_markets.is_empty();
-    is_missed && peer.unrecognised.is_none() && is_elsewhere && !any_is_open_to_all(&peer.addresses)
+    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && has_other;
+    if peer.state != PeerState::Paired && !has_not_heard || peer.online || peer.unrecognised.is_some() {
+        return false;
+    }
+
+    // A company is meant to be online, so an address or a market at which it does not answer is no way to it.
+    let is_failing = peer.last_problem.is_some();
+    if is_failing && has_other && peer.kind == Some(NodeKind::Vendor) {
+        return true;
+    }
+
+    let has_way = !peer.markets.is_empty() || any_is_open_to_all(&peer.addresses);
+    !has_way && (is_failing && !is_here || has_other)
+}
+
+/// What this node can call.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Dials {
+    Addresses,
+    /// A phone can't call an address.
+    OnlyMarkets,
+}
+
+/// Whether a person is offered the other markets of a company. She is asked while the old way still works, since a
+/// phone may be closed when it ends.
+#[must_use]
+pub fn offers_markets(peer: &PeerView, dials: Dials) -> bool {
+    let is_needed = match peer.state {
+        PeerState::Pending => false,
+        PeerState::Closed => peer.queued > 0 || peer.untold.is_some(),
+        _ => true,
+    };
+    let is_direct = match peer.via {
+        Some(via) => via == Via::Direct,
+        None => dials == Dials::Addresses && peer.last_problem.is_none(),
+    };
+    is_needed && !is_direct && peer.kind == Some(NodeKind::Vendor) && !peer.other_markets.is_empty()
 }
 
 pub fn domain_json(Standing { domain, key, state, checked, .. }: Standing) -> DomainJson {
     DomainJson { name: domain, key: key_text(&key), state: state.into(), checked: checked.map(Time) }
 }
 
-/// A peer, with the three fields that `From` leaves empty.
+/// A peer, with the fields that `From` leaves empty.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
-    let needs_market =
-        needs_market(&peer, api.host.hooks.only_here.is_some_and(|only_here| only_here(&peer.addresses)));
+    let only_here = api.host.hooks.only_here;
+    let needs_market = needs_market(&peer, only_here.is_some_and(|only_here| only_here(&peer.addresses)));
+
+    // Only a node that calls addresses has that hook.
+    let dials = if only_here.is_some() { Dials::Addresses } else { Dials::OnlyMarkets };
+    let mut offered_markets = Vec::new();
+    if needs_market || offers_markets(&peer, dials) {
+        offered_markets.extend(peer.other_markets.iter().take(MARKETS_MAX).map(ToString::to_string));
+    }
+
     let last_problem = peer.last_problem.map(|(id, at)| problem_json(id, at));
-    PeerJson { domain: peer.domain.take().map(domain_json), needs_market, last_problem, ..peer.into() }
+    PeerJson { domain: peer.domain.take().map(domain_json), needs_market, offered_markets, last_problem, ..peer.into() }
 }
 
 async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
@@ -110,6 +153,16 @@ async fn peer_account(api: Api, SetPeerAccount { name, account }: SetPeerAccount
 async fn peer_customer(api: Api, SetPeerCustomer { name, customer }: SetPeerCustomer) -> Reply<PeerJson> {
     let id = renumber(&api, name, Label::Customer(customer)).await?;
     peer(api, ShowPeer::new(id.long())).await
+}
+
+async fn follow_markets(api: Api, FollowMarkets { name, markets }: FollowMarkets) -> Reply<PeerJson> {
+    let markets: Option<Vec<MarketUrl>> = markets.iter().map(|market| MarketUrl::parse(market)).collect();
+    let markets = markets.ok_or(NodeRefusal::BadMarket {})?;
+    api.output(reach::FollowMarkets { peer: name.clone(), markets }).await?;
+
+    // The next call might otherwise be minutes away.
+    api.output(command::Sync { peer: Some(name.clone()) }).await?;
+    peer(api, ShowPeer::new(name)).await
 }
 
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {

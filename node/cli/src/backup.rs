@@ -6,8 +6,9 @@ mod restore;
 use std::path::{Path, PathBuf};
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
+use allod_core::disk_space::Space;
 use allod_formats::time_text;
-use allod_home::{config::Settings, disk_space::Space};
+use allod_home::config::Settings;
 use allod_messages::Argument;
 use allod_protocol::model::refusal::Code;
 use clap::Args;

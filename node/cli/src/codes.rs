@@ -1,8 +1,8 @@
-//! The `code` command, which makes, shows and withdraws a company's counter codes.
+//! The `code` command, which makes, shows, replaces and withdraws a company's counter codes.
 
 use std::path::PathBuf;
 
-use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode};
+use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -12,10 +12,10 @@ use crate::{
     pairing::{RequestArgs, pictures::Pictures},
     review,
     terminal::{
-        CliError, Done, PagingArgs, Row, Session, answers,
+        CliError, Consent, Done, PagingArgs, Row, Session, answers,
         forms::{fit_cell, safe_text, short_form, utc_day},
         notes::Notes,
-        screen::{end_if_json, purpose_name, term, translate},
+        screen::{end_if_json, is_json, purpose_name, say, term, translate},
     },
 };
 
@@ -52,6 +52,10 @@ enum Action {
     Remove {
         code: String,
     },
+    Replace {
+        #[command(flatten)]
+        consent: Consent,
+    },
 }
 
 async fn code(session: &Session, args: CodeArgs) -> Done {
@@ -66,8 +70,9 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
         }
         Some(Action::Show { code }) => named(session, Some(code)).await?,
         Some(Action::Remove { code }) => return session.order(RemoveCode::new(code), "code-removed").await,
+        Some(Action::Replace { consent }) => return replace(session, consent).await,
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
-        None => return session.list(ListCodes::new(), &args.page).show("code-none", row).await,
+        None => return list(session, &args.page).await,
     };
     let code: CodeJson = answers::read(&answer)?;
     let text = safe_text(code.drawn());
@@ -78,8 +83,28 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     }
     let (how, reach) = (translate(msg!("code-how", id = &code.id)), translate(format!("code-reach-{}", code.reach)));
     let risk = code.risk.as_ref().map(|risk| translate(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
-    let phones = if code.markets.is_empty() { translate("code-no-phones") + "\n" } else { String::new() };
+    let phones = code.phones_message().map(|id| translate(id) + "\n").unwrap_or_default();
     pictures.show(format!("{text}\n\n{how}\n{reach}\n{risk}{phones}"), "code-too-small")
+}
+
+async fn list(session: &Session, page: &PagingArgs) -> Done {
+    session.list(ListCodes::new(), page).show("code-none", row).await?;
+    if is_json() {
+        return Ok(());
+    }
+    let codes = session.call(ListCodes::new()).await?.items;
+    let dead = Vec::from_iter(codes.iter().filter(|code| code.dead_for_phones).map(|code| short_form(&code.id)));
+    if dead.is_empty() { Ok(()) } else { say(msg!("code-dead-listed", codes = dead.join(", "), count = dead.len())) }
+}
+
+async fn replace(session: &Session, consent: &Consent) -> Done {
+    consent.confirm("code-replace-ask").await?;
+    let codes = session.answer(ReplaceCodes::new()).await?.items;
+    for code in &codes {
+        let Some(old) = &code.replaces else { continue };
+        say(msg!("code-replaces", new = short_form(&code.id), old = short_form(old)))?;
+    }
+    say(if codes.is_empty() { "code-replaced-none" } else { "code-replaced" })
 }
 
 /// The code whose id begins like this, or else the only one.

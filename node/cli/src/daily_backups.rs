@@ -95,5 +95,9 @@ fn show_market(kept: &MarketBackupJson) -> Done {
     if kept.market.is_some() || kept.deleting.is_empty() {
         say(msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some())))?;
     }
+    kept.also.iter().try_for_each(|market| say(msg!("market-backup-also", market)))?;
+    if !kept.shortened.is_empty() {
+        say(msg!("market-backup-shortened", peers = kept.shortened.join(", ")))?;
+    }
     kept.deleting.iter().try_for_each(|market| say(msg!("market-backup-deleting", market)))
 }

@@ -1,7 +1,7 @@
 //! The `devices` command, which links, lists and blocks the person's other devices, and asks one to take a loan back.
 
 use allod_api::{BlockDevice, DeviceJson, LinkState, ListDevices, RevokeOnDevice};
-use allod_messages::for_shell;
+use allod_messages::{delivery, for_shell};
 use clap::Subcommand;
 
 use crate::{
@@ -59,7 +59,7 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> Done {
 pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
     let devices = session.client.call(ListDevices::new()).await.map(|listed| listed.items).unwrap_or_default();
     for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
-        for loan in device.loans.iter().filter(|loan| !loan.covering(paths).is_empty()) {
+        for loan in device.loans.iter().filter(|loan| !loan.taken_back && !loan.covering(paths).is_empty()) {
             let things = name_things(&loan.covering(paths));
             say(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer))?;
         }
@@ -72,11 +72,15 @@ fn show(device: &DeviceJson) -> Done {
     let indented = |message| print(&format!("  {}", translate(message)));
     for loan in &device.loans {
         let id = match device.state == LinkState::Linked {
+            _ if loan.taken_back => "devices-loan-taken-back",
             true if loan.requested => "devices-loan-requested",
             true => "devices-loan",
             false => "devices-loan-blocked",
         };
         indented(msg!(id, peer = &loan.peer, things = name_things(&loan.selectors), id = &loan.grant))?;
+        if let Some(status) = delivery::on_device(loan) {
+            indented(status.into())?;
+        }
     }
     if device.unlisted > 0 {
         indented(msg!("devices-unlisted", count = device.unlisted))?;

@@ -22,6 +22,8 @@ commands! {
 pub enum Action {
     Prove {
         name: String,
+        #[arg(long)]
+        new_key: bool,
     },
     Check {
         who: String,
@@ -35,7 +37,13 @@ pub enum Action {
 async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
     let own = match args.action {
         None => session.answer(ShowDomain::new()).await?,
-        Some(Action::Prove { name }) => session.answer(ProveDomain::new(name)).await?,
+        Some(Action::Prove { name, new_key }) => {
+            let own = session.answer(ProveDomain::new(name).new_key(new_key)).await?;
+            if new_key {
+                notice("domain-new-key");
+            }
+            own
+        }
         Some(Action::Check { who }) => {
             let peer = session.answer(CheckDomain::new(&who)).await?;
             print(&shown::unproven(&peer))?;

@@ -11,6 +11,7 @@ use allod_api::{
     ListUses, MaybeTime, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word,
 };
 use allod_formats::time_text;
+use allod_messages::delivery::Progress;
 use allod_messages::{Facts, for_shell};
 use allod_protocol::{
     model::{
@@ -106,7 +107,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
     let request = Lend::new(&args.peer, args.selectors, purpose).until(until).mode(mode).terms(args.terms);
     let answer = session.answer(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
     // A refusal arrives together with the confirmation that the gift was delivered.
-    if is_gift && session.call(ShowGrant::new(&answer.grant)).await?.grant.given_back {
+    if is_gift && session.call(ShowGrant::new(&answer.grant).brief(true)).await?.grant.given_back {
         return say(msg!("gift-not-taken", peer = args.peer));
     }
     say_granted(answer)
@@ -229,6 +230,15 @@ fn copy(grant: &GrantJson) -> String {
     if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
         return translate("purge-by-us");
     }
+    // The status of a loan, or of its end, comes first while it is not delivered.
+    let is_under_way = grant.state == GrantState::Active || grant.unconfirmed.is(Unconfirmed::Untold);
+    if let Some(delivery) = grant.delivery.as_ref().and_then(Word::known)
+        && delivery < Delivery::Delivered
+        && is_under_way
+    {
+        return translate(format!("told-word-{}", delivery.as_str()));
+    }
+
     let purge = grant.unconfirmed.as_ref().map_or(grant.purge.as_str(), Word::as_str);
     // For an active grant, the purge only concerns the selectors that were revoked.
     if grant.state == GrantState::Active && !grant.unconfirmed.is(Unconfirmed::Untold) {
@@ -319,6 +329,10 @@ async fn show(session: &Session, id: &str) -> Done {
         print("")?;
         show_table(used_table(&used))?;
     }
+    let shown_uses = used.iter().map(|report| report.count).fold(0, u64::saturating_add);
+    if shown_uses < grant.uses || entries.iter().all(|entry| entry.kind != "Granted") {
+        say(msg!("loan-older-entries", peer = for_shell(&grant.peer)))?;
+    }
     Ok(())
 }
 
@@ -401,19 +415,19 @@ async fn used(session: &Session, args: UsedArgs) -> Done {
 pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
     let Some(told) = told.first() else { return Ok(()) };
     let until = revoked.map(|revoked| local_time(&revoked.lease_until)).unwrap_or_default();
-    let facts = facts!(peer = &told.peer, until);
-    let is_purged = revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed);
-    let id = match (told.state.known(), told.because.as_ref().and_then(Word::known)) {
-        (Some(Delivery::Delivered), _) if is_purged => "revoke-purge-confirmed",
-        (Some(Delivery::Delivered), _) => "revoke-heard",
-        (Some(Delivery::Kept), _) => "revoke-kept",
-        (_, Some(Hindrance::OlderCopy)) => return say_with_try(msg!("revoke-untold", ..facts)),
-        (_, Some(Hindrance::Contested)) => return say_with_try(msg!("told-contested", ..facts)),
-        (_, Some(Hindrance::Unrecognised)) => return say_with_try(msg!("unrecognised-revoked", ..facts)),
-        (_, Some(Hindrance::Unanswered)) => "revoke-unanswered",
-        _ => "revoke-away",
-    };
-    say(msg!(id, ..facts))
+    let mut progress = Progress::of_reply(told);
+    if progress.delivery == Delivery::Delivered && revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed) {
+        progress.delivery = Delivery::Confirmed;
+    }
+    if progress == (Progress { delivery: Delivery::Queued, because: Some(Hindrance::Unrecognised) }) {
+        return say_with_try(msg!("unrecognised-revoked", peer = &told.peer, until));
+    }
+
+    say(progress.of_end(&told.peer, &[]))?;
+    if progress.delivery < Delivery::Delivered && !until.is_empty() {
+        say(msg!("revoke-readable", peer = &told.peer, until))?;
+    }
+    Ok(())
 }
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.

@@ -39,7 +39,7 @@ const LINK_WAIT: Duration = Duration::from_secs(5);
 
 #[derive(Subcommand)]
 pub enum OperatorCommand {
-    Serve(Serve),
+    Serve(Box<Serve>),
     Ban {
         #[arg(value_name = "DOMAIN|REQUEST|URL")]
         what: Option<String>,
@@ -73,6 +73,8 @@ pub struct Serve {
     scale: u32,
     #[arg(long, value_name = "MULTIADDR")]
     gossip: Option<String>,
+    #[arg(long, value_name = "IP:PORT")]
+    metrics: Option<SocketAddr>,
     #[arg(long, value_delimiter = ',')]
     country: Vec<String>,
     #[arg(long, value_delimiter = ',')]
@@ -83,7 +85,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
     let explained = |error| explain(session, error);
     let open = || Operator::open(&session.home).map_err(explained);
     match command {
-        OperatorCommand::Serve(args) => serve(session, config(session, args)?).await,
+        OperatorCommand::Serve(args) => serve(session, config(session, *args)?).await,
         OperatorCommand::Ban { what: Some(what), undo } => ban(session, &mut open()?, &what, undo),
         OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(explained)?),
         OperatorCommand::Link { url } => {
@@ -128,6 +130,7 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
             categories: args.category.iter().map(category).try_collect()?,
         },
         gossip: args.gossip,
+        metrics: args.metrics,
     })
 }
 
@@ -136,6 +139,8 @@ struct ReadyJson<'a> {
     ready: bool,
     url: &'a str,
     listen: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    metrics: Option<SocketAddr>,
 }
 
 async fn serve(session: &Session, config: Config) -> Done {
@@ -151,7 +156,7 @@ async fn serve(session: &Session, config: Config) -> Done {
     let told = Signals::listen().and_then(|signals| signals.farewell_of_server(reload)).map_err(CliError::internal)?;
     let mut market = Market::start(config, Arc::new(Internet)).await.map_err(|error| explain(session, error))?;
     let listen = market.address().to_string();
-    let ready = ReadyJson { ready: true, url: &url, listen: &listen };
+    let ready = ReadyJson { ready: true, url: &url, listen: &listen, metrics: market.metrics_address() };
     // A closed stdout is no reason to stop.
     let _ = json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
     service::report_ready();

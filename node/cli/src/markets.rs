@@ -1,13 +1,18 @@
-//! The commands `market`, which adds and removes a market, and `markets`, which lists them.
+//! The commands `market`, which adds, follows and removes a market, and `markets`, which lists them.
 
-use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket, Text};
+use allod_api::{
+    AddMarket, FollowMarkets, GrantDirection, ListCodes, ListGrants, ListLostBoxes, ListMarkets, ListPeers,
+    LostBoxJson, MarketJson, RemoveMarket, ShowPeer, Text,
+};
 use allod_messages::markets;
+use allod_protocol::model::{limits::MARKETS_MAX, refusal::Code};
 use clap::{Args, Subcommand};
 
 use crate::{
     market_server::{self, OperatorCommand, address},
     terminal::{
         CliError, Consent, Done, PagingArgs, Row, Session,
+        forms::short_form,
         notes::Notes,
         row::print_table,
         screen::{is_json, note_more, remark, say, translate},
@@ -32,6 +37,12 @@ enum Action {
     Remove {
         url: String,
     },
+    Follow {
+        peer: String,
+        #[command(flatten)]
+        consent: Consent,
+    },
+    Lost,
     #[command(flatten)]
     Operator(OperatorCommand),
 }
@@ -62,6 +73,33 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
         Action::Add(args) => add(session, args).await,
         Action::Operator(command) => market_server::run(session, command).await,
         Action::Remove { url } => remove(session, &address(&url)?.to_string()).await,
+        Action::Follow { peer, consent } => follow(session, &peer, consent).await,
+        Action::Lost => {
+            let page = PagingArgs::default();
+            session.list(ListLostBoxes::new(), &page).show("markets-lost-none", lost_row).await
+        }
+    }
+}
+
+async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
+    let mut markets = session.call(ShowPeer::new(peer)).await?.other_markets;
+    if markets.is_empty() {
+        return Err(CliError::failed(Code::NotFound, msg!("markets-follow-none", peer)));
+    }
+    markets.truncate(MARKETS_MAX);
+
+    let market = markets.join(", ");
+    let consent = consent.required_by_node(session).await?;
+    remark("markets-sees");
+    consent.confirm(msg!("markets-follow-ask", market = &market, peer)).await?;
+    session.order(FollowMarkets::new(peer, markets), msg!("markets-followed", market, peer)).await
+}
+
+fn lost_row(one: &LostBoxJson) -> Row {
+    row! {
+        "column-peer" => one.peer,
+        "markets-column-market" => one.market,
+        "column-since" => one.found,
     }
 }
 
@@ -74,13 +112,23 @@ async fn remove(session: &Session, market: &str) -> Done {
     let ours = session.call(ListMarkets::new()).await?.items;
     let peers = session.call(ListPeers::new()).await?.items;
     let given = session.pages(ListGrants::new().direction(GrantDirection::Given), &PagingArgs::default()).all().await?;
+    let codes = session.call(ListCodes::new()).await?.items;
     remove().await?;
-    let cut_off = markets::only_at(&peers, market);
+
+    let after = session.call(ListPeers::new()).await?.items;
+    let still_read = markets::still_read(&after, market);
+    let cut_off = markets::cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
-    for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
+    for (id, names) in
+        [("markets-still-read", still_read), ("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)]
+    {
         if !names.is_empty() {
             say(msg!(id, peers = some_of(&names)))?;
         }
+    }
+    let dead = Vec::from_iter(markets::codes_only_at(&codes, market).iter().map(|code| short_form(&code.id)));
+    if !dead.is_empty() {
+        say(msg!("code-dead-listed", codes = dead.join(", "), count = dead.len()))?;
     }
     if markets::sells_at(&ours, market) { say("markets-removed-selling") } else { Ok(()) }
 }

@@ -116,7 +116,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         return Ok(());
     }
     let all = session.call(ListUntold::new()).await?.items;
-    all.iter().try_for_each(|one| shown::say_untold(&one.peer, Some(&one.untold)))
+    all.iter().try_for_each(|one| shown::say_untold(&one.peer, Some(&one.untold), None))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -144,6 +144,8 @@ async fn show(session: &Session, name: &str) -> Done {
         let theirs = peer.other_markets.first().cloned();
         let id = if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" };
         say_with_try(msg!(id, peer = &peer.peer, market = theirs.unwrap_or_default()))?;
+    } else if !peer.offered_markets.is_empty() {
+        say_with_try(msg!("markets-offered-line", peer = &peer.peer, market = peer.offered_markets.join(", ")))?;
     }
     if peer.by_code {
         say(msg!("peer-by-code", words = peer.words.join(" ")))?;
@@ -152,7 +154,7 @@ async fn show(session: &Session, name: &str) -> Done {
         say_with_try(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
     }
     shown::say_unrecognised(&peer)?;
-    shown::say_untold(&peer.peer, peer.untold.as_ref())?;
+    shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     doubts::show(name, &peer.doubts)?;
     doubts::show_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {

@@ -82,7 +82,13 @@ async fn resume(session: &Session, args: ResumeArgs) -> Done {
         return session.order(AcceptBackup::new(peer), msg!("resume-backup-done", peer)).await;
     }
     let answer = session.answer(ResumePeer::new(peer)).await?;
-    say(msg!("resume-done", count = answer.resumed.len(), peer))
+    say(msg!("resume-done", count = answer.resumed.len(), peer))?;
+
+    // The loans are resumed, so a failure to learn of a pause must not fail the command.
+    if session.client.call(ShowPeer::new(peer)).await.is_ok_and(|known| known.is_paused()) {
+        crate::terminal::forms::say_with_try(msg!("resume-still-paused", peer))?;
+    }
+    Ok(())
 }
 
 #[derive(Args)]

@@ -34,7 +34,8 @@ async fn review(session: &Session, args: ReviewArgs) -> Done {
         show(&waiting)?;
     }
     let Some(customers) = waiting.customers else { return Ok(()) };
-    say_apart(msg!("review-back", back = customers.back, count = customers.back + customers.away))
+    say_apart(msg!("review-back", back = customers.back, count = customers.back + customers.away))?;
+    if customers.away > 0 { say("review-phones") } else { Ok(()) }
 }
 
 /// Prints what waits, each with the command that approves it.
@@ -53,6 +54,7 @@ fn show(waiting: &ReviewJson) -> Done {
     if waiting.gifts {
         say_with_try(msg!("review-gifts", id = GIFTS))?;
     }
+    say_apart("review-erasures")?;
     say_apart(msg!("review-all", id = ALL))
 }
 

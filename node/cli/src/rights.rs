@@ -145,9 +145,10 @@ fn say_sent(answer: &Value, done: &str) -> Done {
     match sent.told.first().and_then(|told| told.because.as_ref()).map(Word::known) {
         None if sent.told.is_empty() => say(msg!("rights-not-told", ..facts)),
         None => say(msg!("rights-delivered", ..facts)),
-        Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => say(msg!("rights-queued", ..facts)),
-        Some(Some(Hindrance::Unrecognised)) => say_with_try(msg!("told-unrecognised", ..facts)),
-        Some(_) => say_with_try(msg!("rights-stuck", ..facts)),
+        Some(Some(Hindrance::OlderCopy | Hindrance::Forked | Hindrance::Contested) | None) => {
+            say_with_try(msg!("rights-stuck", ..facts))
+        }
+        Some(Some(_)) => crate::terminal::forms::say_told(&sent.told),
     }
 }
 

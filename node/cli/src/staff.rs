@@ -112,12 +112,13 @@ async fn audit(session: &Session, args: AuditArgs) -> Done {
 
 fn audit_row(one: &AuditJson) -> Row {
     let key = one.by_id.as_deref().filter(|_| one.by_kind == ActorKind::Key);
+    let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), one);
     row! {
         "audit-column-when" => one.from,
         "audit-column-who" => key.map_or_else(|| one.by.clone(), |id| format!("{} ({})", one.by, short_form(id))),
         "audit-column-deed" => Message::from(format!("audit-deed-{}", one.deed)),
         "audit-column-customer" => one.name,
-        "column-what" => one.paths,
+        "column-what" => subjects.unwrap_or_else(|| one.paths.clone()),
         "audit-column-count" => one.count,
     }
 }

@@ -6,7 +6,7 @@ use allod_client::shards::listed;
 use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_home::{
     config::PostgresSettings,
-    database::{self, joining, moving::Move, restoring::Unserved},
+    database::{self, joining, moving::Move, new_secret, restoring::Unserved},
     vault_file::Key,
 };
 use clap::{Args, Subcommand};
@@ -21,7 +21,7 @@ use crate::terminal::{
 
 commands! {
     Store(StoreArgs) => store,
-        Notes::keys(r#"move {"shard","rows"}; join {"shard"}; restored {"shard","other_shards":[]}"#)
+        Notes::keys(r#"move {"shard","rows"}; join {"shard"}; restored {"shard","other_shards":[]}; secret {"done"}"#)
             .example("allod store move --url-file db.url --secret-file store.secret");
 }
 
@@ -49,6 +49,10 @@ enum Action {
         #[command(flatten)]
         consent: Consent,
     },
+    Secret {
+        #[arg(long, value_name = "FILE")]
+        new_file: PathBuf,
+    },
 }
 
 #[derive(Args)]
@@ -72,6 +76,7 @@ async fn store(session: &Session, args: StoreArgs) -> Done {
         Action::Move { files, passphrase_file } => move_in(session, files, passphrase_file).await,
         Action::Join { files, shard } => join(session, files, shard).await,
         Action::Restored { consent } => restored(session, consent).await,
+        Action::Secret { new_file } => replace_secret(session, new_file).await,
     }
 }
 
@@ -149,4 +154,13 @@ async fn restored(session: &Session, consent: Consent) -> Done {
         say(msg!("store-restored-others", shards = listed(&others)))?;
     }
     say("store-restored-next")
+}
+
+async fn replace_secret(session: &Session, new_file: PathBuf) -> Done {
+    let home = session.home.clone();
+    let new = new_file.display().to_string();
+    let old = blocking(move || new_secret::replace(&home, &new_file)).await?;
+    end_if_json(&allod_api::DoneJson::done())?;
+    say("store-secret-replaced")?;
+    say(msg!("store-secret-next", new, old))
 }

@@ -29,6 +29,7 @@ async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> 
     let id = match session.answer(SendMessage::new(&peer, text)).await?.state.known() {
         Some(MessageState::Delivered) => "threads-sent-delivered",
         Some(MessageState::Waiting) => "threads-sent-waiting",
+        Some(MessageState::Kept) => "threads-sent-kept",
         Some(MessageState::NotDelivered) => "threads-sent-not-delivered",
         _ => "threads-sent-unconfirmed",
     };

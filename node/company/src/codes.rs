@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, Time, WithdrawnCodeJson, to_texts,
+    AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, ReplaceCodes, Time, WithdrawnCodeJson,
+    to_texts,
 };
 use allod_app::{
     markets::ours,
@@ -31,7 +32,7 @@ use futures::future::join_all;
 const LIMITS_READ_EVERY: Duration = Duration::from_secs(600);
 
 pub fn routes() -> Routes {
-    routes!("codes", [add_code, codes, remove_code])
+    routes!("codes", [add_code, codes, replace_codes, remove_code])
 }
 
 /// `members` are the company's shards, if it has any.
@@ -64,6 +65,8 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
     CodeJson {
         id: code.id.long(),
         front: code.is_front,
+        dead_for_phones: code.is_dead_for_phones(),
+        replaces: None,
         shards: named.iter().map(|member| member.row.shard).collect(),
         risk: risk.map(Into::into),
         link: link(code.app.as_deref(), &code.text),
@@ -97,6 +100,16 @@ fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
     let (members, codes) = (api.node().shards_with_addresses()?, api.output(command::Codes {}).await?);
     Ok(codes.into_iter().map(|code| described(code, &members)).collect())
+}
+
+async fn replace_codes(api: Api, _: ReplaceCodes) -> Reply<Items<CodeJson>> {
+    let replaced = api.output(code::ReplaceCodes).await?;
+    let mut listed = codes(api, ListCodes::new()).await?;
+    for code in &mut listed.items {
+        let pair = replaced.iter().find(|(_, new)| new.is_some_and(|new| new.long() == code.id));
+        code.replaces = pair.map(|(old, _)| old.long());
+    }
+    Ok(listed)
 }
 
 pub async fn remove_code(api: Api, RemoveCode { id: code }: RemoveCode) -> Reply<WithdrawnCodeJson> {

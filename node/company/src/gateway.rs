@@ -13,7 +13,6 @@ mod feed;
 mod idempotency;
 pub mod listener;
 mod metrics;
-pub mod open_metrics;
 mod people;
 mod probes;
 mod rights;

@@ -4,6 +4,7 @@
 extern crate allod_app;
 
 mod ask_everybody;
+pub mod checks;
 pub mod codes;
 mod customer_list;
 pub mod customers;
@@ -27,6 +28,7 @@ use allod_app::server::Routes;
 pub fn routes() -> Routes {
     Routes::from([
         ask_everybody::routes(),
+        checks::routes(),
         codes::routes(),
         customer_list::routes(),
         customers::routes::routes(),

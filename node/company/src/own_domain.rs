@@ -8,6 +8,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     peer::{
         domain::{Found, Listed, Ours, usable},
+        pairing::entrances::ListCounter,
         restore_key::{Recent, Seen},
     },
     step::command,
@@ -33,7 +34,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
     }
     let is_published = restores.iter().all(|restore| restore.is_published);
     let restore = restores.first().map(|newest| RestoreKeyJson { at: Time(newest.at), is_published });
-    let (file, wanted) = domain_file::write(&claim.key, &keys, to_list(api, &status.addresses)?);
+    let (file, wanted) = domain_file::write(&claim.key, &keys, to_list(api, &status.addresses).await?);
     let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
     let state = match found {
         Found::Named => DomainState::Proven,
@@ -44,19 +45,22 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
     Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated, restore })
 }
 
-/// What the file is to list: this node's addresses, or those of each shard if there are several.
-fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
+/// What the file is to list: this node's addresses and counter, or the addresses of each shard if there are several.
+async fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
     let members = api.node().shards_with_addresses()?;
-    let [_, .., last] = &members[..] else { return Ok(Listed { addresses: usable(own), shards: Vec::new() }) };
+    let [_, .., last] = &members[..] else {
+        return Ok(Listed { addresses: usable(own), shards: Vec::new(), counter: api.output(ListCounter).await? });
+    };
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
     for member in &members {
         shards[usize::from(member.row.shard)] = usable(&ways::one_for_each_place(&member.row.notice.addresses));
     }
-    Ok(Listed { addresses: usable(&ways::across(&members)), shards })
+    Ok(Listed { addresses: usable(&ways::across(&members)), shards, counter: Vec::new() })
 }
 
 async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Prove(request.domain), true).await
+    let task = if request.new_key { Ours::ProveAnew(request.domain) } else { Ours::Prove(request.domain) };
+    own(&api, task, true).await
 }
 
 async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {

@@ -7,7 +7,10 @@ pub mod port;
 
 use std::sync::Arc;
 
-use allod_api::{AddLogin, AddedLoginJson, AuditJson, CheckLogin, Items, ListAudit, ListStaff, LoginJson, RemoveLogin};
+use allod_api::{
+    AddLogin, AddedLoginJson, AuditAttempt, AuditJson, CheckLogin, DoneJson, Items, ListAudit, ListStaff, LoginJson,
+    RemoveLogin,
+};
 use allod_app::{
     server::{Api, Reply, Routes, bad_parameter, internal, page},
     shards::Others,
@@ -29,7 +32,8 @@ use crate::shards::HasShards;
 struct Hashing(Arc<tokio::sync::Mutex<()>>);
 
 pub(crate) fn routes() -> Routes {
-    routes!("staff", [list_staff, add_login, remove_login, check_login, list_audit]).merge(port::routes())
+    routes!("staff", [list_staff, add_login, remove_login, check_login, list_audit, audit_attempt])
+        .merge(port::routes())
 }
 
 async fn hashed(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply<[u8; 32]> {
@@ -87,4 +91,9 @@ async fn list_audit(api: Api, others: Others, request: ListAudit) -> Reply<Items
         listing => Items::of(listing?),
     };
     Ok(others.merge(&page, own, |one: &AuditJson| one.line.clone()).await)
+}
+
+async fn audit_attempt(api: Api, AuditAttempt { operation, refused }: AuditAttempt) -> Reply<DoneJson> {
+    api.run(allod_protocol::sharing::audit::Attempted { operation, was_refused: refused }).await?;
+    Ok(DoneJson::done())
 }

@@ -7,20 +7,20 @@
 //! ```
 //!
 //! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are
-//! in key order and stay sealed under the keys of the included vault, which is from the same moment. A backup does not
-//! depend on the store engine.
+//! in key order and stay sealed under the keys of the included vault, which is from the same moment. [`export`] decides
+//! what of each row gets in. A backup does not depend on the store engine.
 
 use std::io::{self, Read, Write};
 
 use allod_crypto::{
-    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, SecretKey, Vault,
+    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, Vault,
     backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
     limits::BACKUP_PART_MAX_BYTES,
     seal::SEAL_OVERHEAD_BYTES,
 };
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
-    peer::restore_key,
+    operations::backup::export,
     step::store::{KEY_MAX_BYTES, Row, StoreFault, View},
 };
 use zeroize::Zeroizing;
@@ -80,6 +80,8 @@ impl About {
 pub struct BackupWriter<W, R> {
     out: W,
     rng: R,
+    /// The vault of the backup's moment. The home's own may change its keys while the rows are copied.
+    vault: Vault,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
     rows: u64,
@@ -88,12 +90,19 @@ pub struct BackupWriter<W, R> {
 
 impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// Writes the header, the metadata and the vault.
-    pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], mut rng: R) -> io::Result<Self> {
-        let (sealer, header) = BackupSealer::begin(key, &mut rng);
+    pub fn begin(out: W, about: &About, vault: &Vault, mut rng: R) -> io::Result<Self> {
+        let vault_file = vault.to_bytes(&mut rng);
+        Self::begin_with_file(out, about, vault, &vault_file, rng)
+    }
+
+    fn begin_with_file(mut out: W, about: &About, vault: &Vault, vault_file: &[u8], mut rng: R) -> io::Result<Self> {
+        let copy = Vault::read(&vault.to_bytes(&mut rng)).ok().and_then(|file| file.unlock_phrase(vault.phrase()).ok());
+        let copy = copy.expect("a vault's own phrase opens its file");
+        let (sealer, header) = BackupSealer::begin(vault.backup_key(), &mut rng);
         out.write_all(&header)?;
         // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
-        let mut writer = Self { out, rng, sealer, part, rows: 0, size_bytes: header.len() as u64 };
+        let mut writer = Self { out, rng, vault: copy, sealer, part, rows: 0, size_bytes: header.len() as u64 };
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.join("\n");
@@ -110,23 +119,23 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         if version > WITHOUT_GATEWAY {
             writer.push_long(about.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         }
-        writer.push_long(vault, VAULT_MAX_BYTES as usize)?;
+        writer.push_long(vault_file, VAULT_MAX_BYTES as usize)?;
         Ok(writer)
     }
 
-    /// Adds a row, unless no backup may hold it. Rows must come in key order, or the backup is read as damaged.
+    /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as damaged.
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.
     pub fn row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
-        if restore_key::stays_home(key) {
-            return Ok(());
-        }
+        let exported = export(&self.vault, key, value, &mut self.rng).map_err(io::Error::other)?;
+        let Some(value) = exported else { return Ok(()) };
+
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
         self.rows += 1;
         self.push(&[ROW, key_length])?;
         self.push(key)?;
-        self.push_long(value, BACKUP_VALUE_MAX_BYTES)
+        self.push_long(&value, BACKUP_VALUE_MAX_BYTES)
     }
 
     /// Writes the last part, and returns the writer and the backup's size in bytes.
@@ -185,7 +194,7 @@ pub fn write<W: Write>(
     vault: &Vault,
     rng: &mut dyn CryptoRng,
 ) -> Result<(W, u64), WriteError> {
-    let mut writer = BackupWriter::begin(out, vault.backup_key(), about, &vault.to_bytes(rng), &mut *rng)?;
+    let mut writer = BackupWriter::begin(out, about, vault, rng)?;
     for row in rows_of(view) {
         let (key, value) = row?;
         writer.row(&key, &value)?;
@@ -450,7 +459,7 @@ mod tests {
     fn made(rows: &[Row]) -> Made {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
-        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        let mut writer = BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
         rows.iter().try_for_each(|(key, value)| writer.row(key, value)).unwrap();
         let (file, size_bytes) = writer.end().unwrap();
         assert_eq!(file.len() as u64, size_bytes);
@@ -479,7 +488,7 @@ mod tests {
     }
 
     #[test]
-    fn the_unsent_signatures_of_a_restore_are_left_out() {
+    fn the_unsent_signatures_of_an_earlier_release_are_left_out() {
         let (kept, unsent) = (vec![Table::Domains.byte(), 3, 7], vec![Table::Domains.byte(), 4, 7]);
         let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
         batch.put(kept.clone(), vec![1]);
@@ -507,7 +516,7 @@ mod tests {
             let about = About { kind, carry: None, listen: Vec::new(), announce, gateway, ..about() };
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
-            let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();
+            let writer = BackupWriter::begin_with_file(Vec::new(), &about, &vault, b"the vault", rng).unwrap();
             let (file, _) = writer.end().unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
@@ -520,7 +529,8 @@ mod tests {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-            let mut writer = BackupWriter { out, rng, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+            let mut writer =
+                BackupWriter { out, rng, vault, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
             writer.push(&version.to_le_bytes()).unwrap();
             // Each number is zero, and each name and list is empty.
             writer.push(&vec![0; 34 + 4 * lists]).unwrap();
@@ -536,7 +546,7 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
         let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-        let mut writer = BackupWriter { out, rng, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+        let mut writer = BackupWriter { out, rng, vault, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
         writer.push(&(VERSION + 1).to_le_bytes()).unwrap();
         let (file, _) = writer.end().unwrap();
         let made = Made { phrase, file };
@@ -548,7 +558,7 @@ mod tests {
     fn what_no_restore_takes_is_not_written() {
         let (vault, _) = Vault::create(Protection::None, &mut rng());
         let begun = |about: &About, vault_bytes: usize| {
-            BackupWriter::begin(Vec::new(), vault.backup_key(), about, &vec![0; vault_bytes], &mut rng()).map(|_| ())
+            BackupWriter::begin_with_file(Vec::new(), about, &vault, &vec![0; vault_bytes], &mut rng()).map(|_| ())
         };
         let named = |node: usize, name: usize| About { node: "n".repeat(node), name: "n".repeat(name), ..about() };
         let vault_max_bytes = VAULT_MAX_BYTES as usize;
@@ -628,7 +638,7 @@ mod tests {
     fn a_value_longer_than_a_store_keeps_is_damaged_and_no_room_is_made_for_it() {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
-        let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
+        let mut writer = BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
         writer.push(&[ROW, 1, 7]).unwrap();
         writer.push(&u32::MAX.to_le_bytes()).unwrap();
         let (file, _) = writer.end().unwrap();

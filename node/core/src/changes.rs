@@ -7,6 +7,7 @@ use std::{
 
 use allod_protocol::{
     model::id::RelationshipId,
+    operations::revision::Revision,
     step::{store::Batch, table::Table, tx::RecordChange},
 };
 use tokio::sync::watch;
@@ -19,9 +20,20 @@ const KEPT_MAX: usize = 128;
 /// Changes of records that are remembered. Reading more one by one takes longer than filling a large index anew.
 const RECORDS_MAX: usize = 16_384;
 
-/// The tables of a person's records, loans and relationships. A removal ends with a job, which replaces a key.
-const OWN_TABLES: [Table; 6] =
-    [Table::RecordPacks, Table::Grants, Table::Suspended, Table::Relationships, Table::Devices, Table::Jobs];
+/// The tables of a person's records, loans, relationships and messages. A removal ends with a job, which replaces a
+/// key.
+const OWN_TABLES: [Table; 7] = [
+    Table::RecordPacks,
+    Table::Grants,
+    Table::Suspended,
+    Table::Relationships,
+    Table::Devices,
+    Table::Messages,
+    Table::Jobs,
+];
+
+/// The tables that show how far something of ours has come: acknowledgements, stored posts and receipts.
+const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Recalls];
 
 /// The relationships and records that changed last.
 #[derive(Default)]
@@ -30,6 +42,7 @@ pub struct Changes {
     feed: watch::Sender<()>,
     shared: watch::Sender<()>,
     own: watch::Sender<()>,
+    deliveries: watch::Sender<()>,
 }
 
 #[derive(Default)]
@@ -83,8 +96,10 @@ impl Changes {
         if writes_to(&[Table::Agreed, Table::Unpublished]) {
             self.shared.send_replace(());
         }
-        if writes_to(&OWN_TABLES) {
+        if writes_to(&OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
             self.wake_own();
+        } else if writes_to(&DELIVERY_TABLES) {
+            self.deliveries.send_replace(());
         }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
         let has_entries = writes_to(&[Table::Entries]);
@@ -120,14 +135,20 @@ impl Changes {
         self.shared.subscribe()
     }
 
-    /// Wakes its holder after each commit that may have changed a record, a loan or a relationship, and when the node
-    /// is unlocked.
+    /// Wakes its holder after each commit that may have changed a record, a loan, a relationship or anything else that
+    /// a backup at a market should hold, and when the node is unlocked.
     pub fn own(&self) -> watch::Receiver<()> {
         self.own.subscribe()
     }
 
+    /// Like [`Self::own`], and also after each commit that may have changed how far a loan or its end has come.
+    pub fn deliveries(&self) -> watch::Receiver<()> {
+        self.deliveries.subscribe()
+    }
+
     pub fn wake_own(&self) {
         self.own.send_replace(());
+        self.deliveries.send_replace(());
     }
 
     pub fn wake_feed(&self) {

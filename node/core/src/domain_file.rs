@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::limits::ADDRESSES_MAX,
+    model::{
+        limits::ADDRESSES_MAX,
+        market::{BoxAddress, BoxName, MarketUrl},
+    },
     peer::domain::{Claim, Found, Listed, usable},
     sharing::grant::hex,
 };
@@ -12,6 +15,7 @@ use serde_json::Value;
 
 use crate::{
     http_client::{Reach, WebError},
+    market::json::from_hex,
     system::Environment,
 };
 
@@ -27,6 +31,16 @@ struct DomainFile<'l> {
     addresses: &'l [String],
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     shards: &'l [Vec<String>],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    markets: Vec<ListedBox>,
+}
+
+/// The box of the company's counter at one market.
+#[derive(Serialize)]
+struct ListedBox {
+    market: String,
+    #[serde(rename = "box")]
+    name: String,
 }
 
 /// Formats a key as it appears in a domain's file.
@@ -59,9 +73,10 @@ pub async fn fetch_all(environment: &dyn Environment, claim: &Claim) -> (Found, 
     (found(keys.as_deref(), &claim.key), listed, restores)
 }
 
-/// Fetches a domain's file, and returns whether it names this key as that of a restore.
-pub async fn names_restore(environment: &dyn Environment, domain: &str, key: &[u8; 32]) -> bool {
-    read(environment, domain).await.is_some_and(|file| restores_in(&file).contains(&key_text(key)))
+/// Fetches the keys of the restores that a domain's file names. There are none if the domain does not answer.
+pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<[u8; 32]> {
+    let named = read(environment, domain).await.as_ref().map(restores_in).unwrap_or_default();
+    named.iter().filter_map(|key| from_hex(key.strip_prefix("ed25519:")?)).collect()
 }
 
 /// The text of a file that names this key and these keys of restores, and what it lists.
@@ -73,8 +88,10 @@ pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (Stri
     let restores = Vec::from_iter(restores.iter().map(key_text));
     let mut most = ADDRESSES_MAX;
     loop {
-        let Listed { addresses, shards } = &listed;
-        let file = DomainFile { format: 1, keys: [key_text(key)], restores: &restores, addresses, shards };
+        let Listed { addresses, shards, counter } = &listed;
+        let listed_box = |at: &BoxAddress| ListedBox { market: at.market.to_string(), name: hex(&at.name.0) };
+        let markets = counter.iter().map(listed_box).collect();
+        let file = DomainFile { format: 1, keys: [key_text(key)], restores: &restores, addresses, shards, markets };
         let text = serde_json::to_string(&file).expect("it is plain data");
         // An editor may add a line's end.
         if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
@@ -93,6 +110,7 @@ pub fn covers(published: &Listed, wanted: &Listed) -> bool {
         wanted.iter().all(|address| published.contains(address))
     };
     has_all(Some(&published.addresses), &wanted.addresses)
+        && wanted.counter.iter().all(|address| published.counter.contains(address))
         && wanted.shards.iter().enumerate().all(|(number, shard)| has_all(published.shards.get(number), shard))
 }
 
@@ -131,7 +149,13 @@ fn restores_in(file: &Value) -> Vec<String> {
 
 fn listed_in(file: &Value) -> Listed {
     let shards = file["shards"].as_array().into_iter().flatten().map(texts).collect();
-    Listed { addresses: texts(&file["addresses"]), shards }
+    let counter = file["markets"].as_array().into_iter().flatten().filter_map(box_in).collect();
+    Listed { addresses: texts(&file["addresses"]), shards, counter }
+}
+
+fn box_in(item: &Value) -> Option<BoxAddress> {
+    let market = MarketUrl::parse(item["market"].as_str()?)?;
+    Some(BoxAddress { market, name: BoxName(from_hex(item["box"].as_str()?)?) })
 }
 
 fn texts(list: &Value) -> Vec<String> {
@@ -147,7 +171,7 @@ mod tests {
     #[test]
     fn the_domains_own_key_is_never_read_as_that_of_a_restore() {
         let addresses = vec![format!("/dns/{}.example/tcp/1", "a".repeat(230)); ADDRESSES_MAX];
-        let listed = Listed { shards: vec![addresses.clone(); 256], addresses };
+        let listed = Listed { shards: vec![addresses.clone(); 256], addresses, counter: Vec::new() };
         let (text, _) = write(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
         assert!(text.len() < FILE_MAX_BYTES);
         let file = serde_json::from_str(&text).unwrap();
@@ -160,7 +184,7 @@ mod tests {
         for (host_bytes, kept) in [(20, 256..257), (60, 100..256)] {
             let address = |port| format!("/dns/{}.example/tcp/{port}", "a".repeat(host_bytes));
             let shards = Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
-            let all = Listed { addresses: Vec::new(), shards };
+            let all = Listed { shards, ..Listed::default() };
             let (text, listed) = write(&[7; 32], &[], all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
             let read = listed_in(&serde_json::from_str(&text).unwrap());

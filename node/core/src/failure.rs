@@ -102,6 +102,9 @@ allod_protocol::refusals! {
     DatabaseEmpty { } = "node-database-empty", NotFound;
     DatabaseVersion { found: Text, wanted: Text } = "node-database-version", Failed;
     DatabaseWrongSecret { } = "node-database-wrong-secret", Locked;
+    DatabaseSameSecret { } = "node-database-same-secret", Usage;
+    /// A node of the company runs while the secret is to be replaced.
+    DatabaseInUse { } = "node-database-in-use", Conflict;
     DatabaseDamaged { column: Text } = "node-database-damaged", Damaged;
     NoShard { } = "node-shard-unknown", NotFound;
     /// The move or the join that began this shard has not ended.
@@ -404,6 +407,7 @@ allod_protocol::refusals! {
     MarketBackupOfCompany { } = "node-market-backup-of-company", Usage;
     /// A company's backup was to be restored on a phone.
     CompanyOnPhone { } = "node-company-on-phone", Usage;
+    PassphraseOnPhone { } = "node-passphrase-on-phone", Usage;
     DevicesOfCompany { } = "node-devices-of-company", Usage;
     BackupUnread { path: Text, detail: Text } = "node-backup-unread", Failed;
 

@@ -9,8 +9,9 @@
 //! - [`index`] offers search and SQL over the node's own records, and [`finance`] prepares sums from them.
 //! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of countries.
 //! - [`domain_file`] checks a domain's keys, and [`market`] calls markets.
+//! - [`disk_space`] tells the engine when room runs short, and [`open_metrics`] writes an operator's counts.
 //!
-//! WebAssembly gets neither [`computer`] nor the index's SQL.
+//! WebAssembly gets neither [`computer`], [`open_metrics`] nor the index's SQL.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod assistant_folders;
@@ -21,6 +22,7 @@ pub mod computed;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod computer;
 pub mod country;
+pub mod disk_space;
 pub mod doctor;
 pub mod domain_file;
 pub mod event_buffer;
@@ -35,6 +37,8 @@ pub mod limits;
 pub mod log_limiter;
 pub mod market;
 pub mod memory_store;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod open_metrics;
 pub mod own_name;
 pub mod passphrase;
 pub mod restore;

@@ -175,6 +175,7 @@ impl Bridge {
             Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
             Event::Failed { outbound_id } => (self.lane_of(*outbound_id), 0),
             Event::Collected { peer, post } => (Lane::Posts(*peer), post.len()),
+            Event::CollectedAtCounter { post } => (Lane::Other, post.len()),
             Event::DialFailed { .. } => (Lane::AfterPosts, 0),
             _ => (Lane::Other, 0),
         };

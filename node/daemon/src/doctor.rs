@@ -1,11 +1,10 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
 use allod_api::{NodeReach, OutsideJson};
-use allod_core::{computer::blocking, doctor::Check, kind::KindWord};
+use allod_core::{computer::blocking, disk_space::Space, doctor::Check, kind::KindWord};
 use allod_home::{
     config::port_of,
     disk_reserve::Reserve,
-    disk_space::Space,
     doctor::{clock, disk, home, shard, vault},
 };
 use allod_network::{any_public, only_here, ports};
@@ -17,7 +16,7 @@ use allod_protocol::{
     },
     operations::view,
     step::{
-        command::{self, Concern, PeerState, PeerView},
+        command::{self, Concern, NodeKind, PeerState, PeerView},
         store::StoreFault,
     },
 };
@@ -86,6 +85,8 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     let left = left_behind(known, &[bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability);
     let reachability = with_evidence(reachability, node.seen_from_outside(reach)).into_iter().chain(left);
+    // A company's silent markets are among the checks that it shares with Today and the metrics.
+    let silent = if kind == KindWord::Vendor { Vec::new() } else { silent };
     let checks = [home(&node.home)]
         .into_iter()
         .chain(kept)
@@ -230,7 +231,12 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         let first = peers.iter().find(|peer| peer.state == PeerState::Restored)?;
         Some(all("doctor-peers-restored", &|peer| peer.state == first.state)?.text("peer", &first.peer))
     };
-    let problem = |peer: &PeerView| peer.last_problem.filter(|_| peer.state == PeerState::Paired && !peer.online);
+    let problem = |peer: &PeerView| {
+        // A phone has no address, and is closed most of the time. What is sent to it waits at a market.
+        let is_closed_phone =
+            peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Vendor);
+        if peer.state == PeerState::Paired && !peer.online && !is_closed_phone { peer.last_problem } else { None }
+    };
     let online = peers.iter().filter(|peer| peer.online).count() as u64;
     let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count() as u64;
     // The most serious finding comes first.
@@ -311,6 +317,37 @@ mod tests {
         assert_eq!((check.ok, check.id), (false, "doctor-peers-refused"));
         assert_eq!(check.facts, [("peers", Fact::Text("shop".to_owned()))]);
         assert_eq!(reached(Some(&peers[..1])).id, "doctor-peers-waiting");
+    }
+
+    #[test]
+    fn a_phone_that_is_closed_is_no_fault() {
+        let phone = PeerView {
+            online: false,
+            last_problem: Some(("peer-unreachable", Timestamp::from_millis(0))),
+            markets: vec![MarketUrl::parse("market.example").unwrap()],
+            ..peer("Ana", PeerState::Paired)
+        };
+        assert!(reached(Some(&[phone])).ok);
+    }
+
+    #[test]
+    fn the_new_market_of_a_company_is_offered_unless_a_direct_connection_works() {
+        use allod_app::peers::{Dials, needs_market, offers_markets};
+
+        let shop = PeerView {
+            kind: Some(NodeKind::Vendor),
+            addresses: vec!["/dns/shop.example/tcp/1".to_owned()],
+            markets: vec![MarketUrl::parse("old.example").unwrap()],
+            other_markets: vec![MarketUrl::parse("new.example").unwrap()],
+            ..peer("shop", PeerState::Paired)
+        };
+        assert!(!offers_markets(&shop, Dials::Addresses));
+
+        let away = PeerView { online: false, via: None, ..shop };
+        assert!(offers_markets(&away, Dials::OnlyMarkets) && !offers_markets(&away, Dials::Addresses));
+
+        let missed = PeerView { last_problem: Some(("peer-unreachable", Timestamp::from_millis(0))), ..away };
+        assert!(offers_markets(&missed, Dials::Addresses) && needs_market(&missed, false));
     }
 
     #[test]

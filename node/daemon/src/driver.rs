@@ -34,13 +34,14 @@ use std::{
 
 use allod_core::{
     commit::Uncommitted,
+    disk_space::DiskWatch,
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
     gate::Gate,
     lease::Lease,
     limits::{BATCH_EVENTS_MAX, ORDERS_MAX, TICKETS_MAX},
 };
-use allod_home::{clock::Clock, disk_reserve::Reserve, disk_space::DiskWatch, vault_file, vault_file::VaultFile};
+use allod_home::{clock::Clock, disk_reserve::Reserve, vault_file, vault_file::VaultFile};
 use allod_network::{NetworkCommand, NetworkEvent};
 use allod_platform::process;
 use allod_protocol::{

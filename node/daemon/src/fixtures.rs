@@ -253,6 +253,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         state,
         suspended: state == PeerState::Restored,
         knows_newer: false,
+        may_hold_unlisted: false,
         needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),

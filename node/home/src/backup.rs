@@ -72,7 +72,7 @@ impl Making {
     /// Begins a backup of this moment in an empty file.
     pub fn begin(file: File, about: About, vault: &Vault) -> io::Result<Self> {
         let random: Box<dyn CryptoRng + Send> = Box::new(rng());
-        let writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(&mut rng()), random)?;
+        let writer = BackupWriter::begin(file, &about, vault, random)?;
         Ok(Self { writer, about, after: None, aside: BTreeMap::new(), aside_bytes: 0 })
     }
 

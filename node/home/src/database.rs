@@ -5,6 +5,7 @@
 
 pub mod joining;
 pub mod moving;
+pub mod new_secret;
 pub mod restoring;
 mod seizing;
 

@@ -11,10 +11,11 @@ use std::{
     sync::Arc,
 };
 
-use allod_core::limits::{RELEASED_FACTOR, RELEASED_MIN_BYTES, RESERVE_MAX_BYTES};
+use allod_core::{
+    disk_space::Space,
+    limits::{RELEASED_FACTOR, RELEASED_MIN_BYTES, RESERVE_MAX_BYTES},
+};
 use allod_platform::{disk, file, home::Pinned};
-
-use super::disk_space::Space;
 
 /// The file's name in the home.
 pub const FILE: &str = "reserve";

@@ -7,7 +7,7 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use allod_core::{doctor::Check, limits::RELEASED_MIN_BYTES};
+use allod_core::{disk_space::Space, doctor::Check, limits::RELEASED_MIN_BYTES};
 use allod_platform::{
     defences::{self, Gap},
     file,
@@ -19,7 +19,6 @@ use allod_protocol::model::refusal::Code;
 use crate::{
     config::{self, Settings},
     disk_reserve::Reserve,
-    disk_space::Space,
     vault_file,
 };
 

@@ -3,7 +3,7 @@
 //! - [`init()`] creates a home, and [`restore()`] creates one from a [`backup`].
 //! - [`config`] reads and writes its settings.
 //! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may remember.
-//! - [`disk_space`] and [`disk_reserve`] keep it usable on a full disk.
+//! - [`disk_reserve`] keeps it usable on a full disk.
 //! - [`doctor`] examines it.
 //! - [`database`] moves a company's store into PostgreSQL, and adds and restores shards.
 //!
@@ -30,7 +30,6 @@ pub mod clock;
 pub mod config;
 pub mod database;
 pub mod disk_reserve;
-pub mod disk_space;
 pub mod doctor;
 #[cfg(test)]
 mod fixtures;

@@ -24,6 +24,8 @@ pub struct Config {
     pub carried: Carried,
     /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
     pub gossip: Option<String>,
+    /// Where it serves `GET /metrics`, over plain HTTP and without a key.
+    pub metrics: Option<SocketAddr>,
 }
 
 impl Config {

@@ -2,6 +2,7 @@
 //!
 //! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. Only such a proxy may name the caller.
 
+pub(crate) mod metrics;
 mod routes;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
@@ -31,6 +32,7 @@ use tokio::{
     time::{sleep, timeout},
 };
 
+use self::metrics::Counters;
 use crate::{
     context::{Context, Proofs},
     limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
@@ -47,10 +49,13 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(2 * CLIENT_DEADLINE.as_se
 /// What all requests share.
 pub(crate) struct Server {
     context: Arc<Context>,
+    counters: Counters,
     about: About,
     watchers: Watchers,
     proofs: Proofs,
+    connections: Pool,
     requests: Pool,
+    waiting: Pool,
     watched: Pool,
     bodies: Pool,
     backup_bodies: Pool,
@@ -82,8 +87,13 @@ impl AsRef<[u8]> for Held {
 }
 
 impl Server {
-    pub(crate) fn new(context: Arc<Context>, about: About, watchers: Watchers) -> Self {
+    pub(crate) fn new(context: Arc<Context>, about: About, watchers: Watchers, connections: Limit) -> Self {
+        // However few connections the system allows, waiting reads leave a third of them to other requests.
+        let waiting = Limit { most: limits::WAITING_READS.most.min(connections.most * 2 / 3), ..limits::WAITING_READS };
         Self {
+            counters: Counters::default(),
+            connections: Pool::new(connections),
+            waiting: Pool::new(waiting),
             watched: Pool::new(limits::WATCHED_BOXES.scaled(context.config.scale)),
             context,
             about,
@@ -96,9 +106,20 @@ impl Server {
         }
     }
 
+    /// All that callers share at each moment.
+    fn pools(&self) -> [&Pool; 6] {
+        [&self.connections, &self.requests, &self.waiting, &self.watched, &self.bodies, &self.backup_bodies]
+    }
+
+    /// Whether a post or a short read would be served now. A market that is full, or has no room for waiting reads,
+    /// still serves revocations.
+    fn is_ready(&self) -> bool {
+        self.context.store.is_working() && !self.requests.is_exhausted()
+    }
+
     /// Answers until it is dropped, which ends all its connections.
-    pub(crate) async fn serve(self, listener: TcpListener, connections: Limit) {
-        let (server, seats, mut tasks) = (Arc::new(self), Pool::new(connections), JoinSet::new());
+    pub(crate) async fn serve(self: Arc<Self>, listener: TcpListener) {
+        let mut tasks = JoinSet::new();
         let mut kept_out = LogLimiter::default();
         loop {
             let accepted = tokio::select! {
@@ -110,8 +131,8 @@ impl Server {
                 continue;
             };
             let from = from.ip().to_canonical();
-            if let Ok(seat) = seats.take((!from.is_loopback()).then(|| from.into()), 1) {
-                tasks.spawn(Arc::clone(&server).converse(stream, from, seat));
+            if let Ok(seat) = self.connections.take((!from.is_loopback()).then(|| from.into()), 1) {
+                tasks.spawn(Arc::clone(&self).converse(stream, from, seat));
             } else if let Some(times) = kept_out.count() {
                 tracing::warn!(times, "the market has too many connections, and turned one away");
             }
@@ -145,15 +166,21 @@ impl Server {
     }
 
     async fn answer(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
-        if let (&Method::GET | &Method::HEAD, "/health" | "/ready") = (request.method(), request.uri().path()) {
-            return probed();
+        match (request.method(), request.uri().path()) {
+            (&Method::GET | &Method::HEAD, "/health") => return probed(true),
+            (&Method::GET | &Method::HEAD, "/ready") => return probed(self.is_ready()),
+            _ => {}
         }
         let is_proxied = self.context.config.certificate.is_none();
         let from = Address::from(if is_proxied { proxy::caller(from, request.headers()) } else { from });
         let answered = match self.requests.take(Some(from), 1) {
-            Ok(_request) => self.route(request, from).await,
+            Ok(share) => self.route(request, from, share).await,
             Err(refusal) => Err(refusal),
         };
+        match &answered {
+            Ok(_) => self.counters.served(),
+            Err(refusal) => self.counters.refused(refusal),
+        }
         let (status, held) = answered.map(|held| (200, held)).unwrap_or_else(|refusal| {
             let (status, error) = refusal.problem();
             (status, Held { bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(), shares: Vec::new() })
@@ -209,10 +236,12 @@ impl Server {
     }
 }
 
-/// The answer to a probe, which takes no turn from real requests. A market that answers is also ready: it has no lock
-/// and no standby, it ends with its database's thread, and when it is full it still hands out what it has.
-fn probed() -> Response<Body> {
+/// The answer to a probe, which takes no turn from real requests.
+fn probed(is_well: bool) -> Response<Body> {
     let mut response = Response::default();
+    if !is_well {
+        *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+    }
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     response

@@ -1,4 +1,7 @@
 //! Every bound of a market. An address is one IPv4 address or one IPv6 /56.
+//!
+//! A single customer can get a whole IPv6 /48. All its addresses together get [`NETWORK_FACTOR`] times what one address
+//! gets in a day or a minute, and [`NETWORK_SHARES`] bounds them at each moment.
 
 use std::time::Duration;
 
@@ -77,18 +80,23 @@ listed! {
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
     QUOTES_A_BOX: "quotes_a_box" = 100;
-    /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
+    /// The bytes of each kind of message in one box, so that one kind can't crowd out another. Small kept messages
+    /// don't count.
     BOX_BYTES: "box_bytes" = 4 << 20;
     /// The slots of kept messages in one box.
     SLOTS_A_BOX: "slots_a_box" = 256;
+    /// The new slots that one address opens in one box in one UTC day. Replacing a message opens none.
+    SLOTS_A_DAY: "slots_a_day" = 16;
     /// The unread frames of one address in one box.
     SENDER_FRAMES: "sender_frames" = 128;
     /// Their bytes. Two of the largest fit, and leave room for another address's.
     SENDER_FRAME_BYTES: "sender_frame_bytes" = 5 << 19;
-    /// The unread frames of all boxes. One address gets an eighth of this, and of the next three.
+    /// The unread frames of all boxes. One address gets an eighth of this, and of the next four.
     FRAME_BYTES: "frame_bytes" = 48 << 20;
-    /// The requests that are being answered, with the reads that wait.
-    REQUESTS: "requests" = 8_192;
+    /// The requests that are being answered, without the reads that may wait.
+    REQUESTS: "requests" = 4_096;
+    /// The reads that may wait. Beyond this and the next limit, a read is answered at once.
+    WAITING_READS: "waiting_reads" = 8_192;
     /// The boxes that waiting reads watch.
     WATCHED_BOXES: "watched_boxes" = 262_144;
     /// The large bodies that are on their way in or out.
@@ -111,21 +119,31 @@ pub const BACKUPS_SIZE_BYTES: &str = "backups_size_bytes";
 pub const BACKUPS_SHARE: u64 = 4;
 /// Backups leave this much of the disk free, so that they never make the market count as full.
 pub const BACKUP_DISK_RESERVE_BYTES: u64 = 4 * DISK_RESERVE_BYTES;
+/// A backup reserves this part of its size for growing, and this many bytes more, which is about ten new loans.
+pub const BACKUP_HEADROOM_SHARE: usize = 4;
+pub const BACKUP_HEADROOM_BYTES: usize = 32 << 10;
 /// A backup that nobody renews is removed after this, which is a year and a month.
 pub const BACKUP_LIFE: Duration = Duration::from_secs(396 * 86_400);
 /// One address gets at most this part of what all callers share.
 pub const SHARES: u64 = 8;
+/// One IPv6 /48 gets at most this part of it.
+pub const NETWORK_SHARES: u64 = 4;
+/// One IPv6 /48 gets as much in a day or a minute as this many addresses, since a provider's customers may share it.
+pub const NETWORK_FACTOR: u64 = 4;
 /// A stored message or a frame weighs at least this, which bounds their number too.
 pub const WEIGHT_MIN_BYTES: usize = 512;
 /// A frame below this size holds no message of a session, since those are padded.
 pub const SHORT_FRAME_BYTES: usize = 4_096;
 /// A kept message may be this much larger than the room that its slot was given, since it may be a taking back.
 pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
-/// The kept messages of that size that a box takes even if the market is full: a peer's news, and its recall.
-pub const RESERVED_SLOTS: u64 = 2;
+/// The kept messages of that size that a box takes even if the market is full: the news and the recall of two copies
+/// of a peer's home.
+pub const RESERVED_SLOTS: u64 = 4;
+/// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to another sender.
+pub const SENDER_SAFE_SLOTS: u64 = 2;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
-/// The reads of one address that the database's thread has before it. Further ones wait their turn.
+/// The reads of one address or /48 that the database's thread has before it. Further ones wait their turn.
 pub const READS_AT_ONCE: usize = 4;
 /// The space that stays free on the disk, so that closings can still be written.
 pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
@@ -155,7 +173,9 @@ pub const LOOKUP_REUSED: Duration = Duration::from_secs(30);
 pub const KEYS_MAX: usize = 100_000;
 
 /// Open connections. A few more than requests, so that a refusal can be sent.
-pub const CONNECTIONS: Limit = Limit { name: "connections", most: REQUESTS.most + 512 };
+pub const CONNECTIONS: Limit = Limit { name: "connections", most: REQUESTS.most + WAITING_READS.most + 512 };
+/// The connections to the port of the metrics.
+pub const SCRAPES_AT_ONCE: usize = 8;
 /// The files that the process needs beside its connections.
 pub const OTHER_FILES: u64 = 256;
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;

@@ -18,7 +18,7 @@ use crate::{
     config::Config,
     context::Context,
     gossip::Gossip,
-    http::Server,
+    http::{Server, metrics},
     limits::{self, CONNECTIONS, Limit, OTHER_FILES},
     operator::{MarketError, open_ledger, refuse_a_nodes},
     outside::Outside,
@@ -34,6 +34,7 @@ const RECHECKS_AT_ONCE: i64 = 16;
 /// A running market. Dropping it ends its work at once, as a crash would.
 pub struct Market {
     address: SocketAddr,
+    metrics_address: Option<SocketAddr>,
     store: Store,
     thread: JoinHandle<()>,
     tasks: JoinSet<()>,
@@ -46,18 +47,21 @@ impl Market {
     /// # Errors
     /// After a failure nothing is left running.
     pub async fn start(config: Config, outside: Arc<dyn Outside>) -> Result<Self, MarketError> {
-        let (dir, failed) = (&config.home, |error| MarketError::Listen { address: config.listen.to_string(), error });
+        let dir = &config.home;
         refuse_a_nodes(dir)?;
         home::create_directory(dir).with_path(dir)?;
         let home = Home::open(dir)?;
-        let listener = listen(config.listen).map_err(failed)?;
-        let address = listener.local_addr().map_err(failed)?;
+        let (listener, address) = open_port(config.listen)?;
+        let (metrics_listener, metrics_address) = config.metrics.map(open_port).transpose()?.unzip();
         let mut ledger = open_ledger(dir, Some(&config.url), Arc::clone(&outside))?;
         if ledger.url != config.url {
             return Err(MarketError::OtherUrl(ledger.url));
         }
         ledger.size_max_bytes = config.size_max_bytes;
         ledger.scale(config.scale);
+        // A transaction measures the size, which the metrics show before the first post too.
+        ledger.begin()?;
+        ledger.commit()?;
         let gossip = config.gossip.as_ref().map(|address| Gossip::listen(address, &config, &mut ledger)).transpose()?;
         let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
         let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
@@ -65,17 +69,27 @@ impl Market {
         if let Some(gossip) = gossip {
             gossip.spawn(&context, &mut tasks);
         }
-        tasks.spawn(Server::new(Arc::clone(&context), about, watchers).serve(listener, connections()));
+        let server = Arc::new(Server::new(Arc::clone(&context), about, watchers, connections()));
+        if let Some(listener) = metrics_listener {
+            tasks.spawn(metrics::serve(Arc::clone(&server), listener));
+        }
+        tasks.spawn(server.serve(listener));
         tasks.spawn(every(context.config.round_s(), Arc::clone(&context), release));
         tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
         tasks.spawn(every(SWEEP_EVERY_S, context, check_sellers_again));
-        Ok(Self { address, store, thread, tasks, _home: home })
+        Ok(Self { address, metrics_address, store, thread, tasks, _home: home })
     }
 
     /// Where it listens for HTTP.
     #[must_use]
     pub fn address(&self) -> SocketAddr {
         self.address
+    }
+
+    /// Where it serves its metrics, if it does.
+    #[must_use]
+    pub fn metrics_address(&self) -> Option<SocketAddr> {
+        self.metrics_address
     }
 
     /// Returns only if a part of the market has ended, after which it should be stopped.
@@ -93,6 +107,14 @@ impl Market {
         // A thread that panicked has said so already.
         let _ = tokio::task::spawn_blocking(|| self.thread.join()).await;
     }
+}
+
+/// Returns the listener with its address, which has the port that the system chose.
+fn open_port(address: SocketAddr) -> Result<(TcpListener, SocketAddr), MarketError> {
+    let failed = |error| MarketError::Listen { address: address.to_string(), error };
+    let listener = listen(address).map_err(failed)?;
+    let bound = listener.local_addr().map_err(failed)?;
+    Ok((listener, bound))
 }
 
 fn listen(address: SocketAddr) -> io::Result<TcpListener> {

@@ -13,7 +13,7 @@ use allod_protocol::model::time::Timestamp;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
-    limits::{KEYS_MAX, Limit, READS_AT_ONCE, SHARES},
+    limits::{KEYS_MAX, Limit, NETWORK_FACTOR, NETWORK_SHARES, READS_AT_ONCE, SHARES},
     refusal::{Answer, Refusal},
 };
 
@@ -38,9 +38,14 @@ impl Address {
     pub(crate) fn network(self) -> Option<u128> {
         if let Self::V6(prefix) = self { Some(prefix >> 8) } else { None }
     }
+
+    /// The most that one customer commonly controls: an IPv4 address, or the first address of an IPv6 /48.
+    pub(crate) fn site(self) -> Self {
+        self.network().map_or(self, |network| Self::V6(network << 8))
+    }
 }
 
-/// Lets each address do a few things at once, and makes the rest wait. Addresses share a fixed number of queues, by a
+/// Lets each site do a few things at once, and makes the rest wait. Sites share a fixed number of queues, by a
 /// hash that they can't foresee.
 pub(crate) struct Turns(RandomState, Vec<Arc<Semaphore>>);
 
@@ -52,7 +57,7 @@ impl Turns {
     }
 
     pub(crate) async fn take(&self, by: Address) -> Answer<OwnedSemaphorePermit> {
-        let queue = &self.1[(self.0.hash_one(by) % Self::QUEUES as u64) as usize];
+        let queue = &self.1[(self.0.hash_one(by.site()) % Self::QUEUES as u64) as usize];
         Arc::clone(queue).acquire_owned().await.map_err(|_| Refusal::Fault(None))
     }
 }
@@ -106,7 +111,57 @@ impl Quota {
     }
 }
 
-/// Something that all callers share at each moment, and of which no address gets more than a part.
+/// What each address has used in the present period, and each IPv6 /48.
+pub(crate) struct AddressQuota {
+    addresses: Quota,
+    networks: Quota,
+}
+
+impl AddressQuota {
+    pub(crate) fn new(limit: Limit, period: Duration) -> Self {
+        Self::with_network(limit, Limit { most: limit.most * NETWORK_FACTOR, ..limit }, period)
+    }
+
+    pub(crate) fn with_network(limit: Limit, network: Limit, period: Duration) -> Self {
+        Self { addresses: Quota::new(limit, period), networks: Quota::new(network, period) }
+    }
+
+    /// Counts the amount for an address and for its /48, or for neither if that would pass a limit.
+    pub(crate) fn charge(&mut self, by: Address, amount: u64, now: Timestamp) -> Answer<()> {
+        self.charge_for(by, (), amount, now)
+    }
+
+    /// Refuses an amount that would pass a limit, and counts nothing.
+    pub(crate) fn check(&mut self, by: Address, amount: u64, now: Timestamp) -> Answer<()> {
+        self.check_for(by, (), amount, now)
+    }
+
+    /// Counts the amount, whatever the limits are.
+    pub(crate) fn add(&mut self, by: Address, amount: u64, now: Timestamp) {
+        self.add_for(by, (), amount, now);
+    }
+
+    /// Like [`Self::charge`], with a count of its own for each `subject`.
+    pub(crate) fn charge_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+        self.check_for(by, &subject, amount, now)?;
+        self.add_for(by, &subject, amount, now);
+        Ok(())
+    }
+
+    pub(crate) fn check_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+        self.addresses.check((by, &subject), amount, now)?;
+        by.network().map_or(Ok(()), |network| self.networks.check((network, &subject), amount, now))
+    }
+
+    pub(crate) fn add_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) {
+        self.addresses.add((by, &subject), amount, now);
+        if let Some(network) = by.network() {
+            self.networks.add((network, &subject), amount, now);
+        }
+    }
+}
+
+/// Something that all callers share at each moment, and of which no address and no /48 gets more than a part.
 #[derive(Clone)]
 pub(crate) struct Pool {
     limit: Limit,
@@ -117,6 +172,7 @@ pub(crate) struct Pool {
 struct Taken {
     total: u64,
     by_address: HashMap<Option<Address>, u64>,
+    by_network: HashMap<u128, u64>,
 }
 
 /// A part of a [`Pool`], which returns when this is dropped.
@@ -138,9 +194,28 @@ impl Pool {
         if taken.total + amount > self.limit.most || (by.is_some() && own > self.limit.most / SHARES) {
             return Err(Refusal::Limit(self.limit.name));
         }
+        if let Some(network) = by.and_then(Address::network) {
+            let shared = taken.by_network.get(&network).copied().unwrap_or_default() + amount;
+            if shared > self.limit.most / NETWORK_SHARES {
+                return Err(Refusal::Limit(self.limit.name));
+            }
+            taken.by_network.insert(network, shared);
+        }
         taken.total += amount;
         taken.by_address.insert(by, own);
         Ok(Share { taken: Arc::clone(&self.taken), by, amount })
+    }
+
+    pub(crate) fn limit(&self) -> Limit {
+        self.limit
+    }
+
+    pub(crate) fn in_use(&self) -> u64 {
+        locked(&self.taken).total
+    }
+
+    pub(crate) fn is_exhausted(&self) -> bool {
+        self.in_use() >= self.limit.most
     }
 }
 
@@ -148,10 +223,17 @@ impl Drop for Share {
     fn drop(&mut self) {
         let mut taken = locked(&self.taken);
         taken.total -= self.amount;
-        let left = taken.by_address.remove(&self.by).unwrap_or_default() - self.amount;
-        if left > 0 {
-            taken.by_address.insert(self.by, left);
+        give_back(&mut taken.by_address, self.by, self.amount);
+        if let Some(network) = self.by.and_then(Address::network) {
+            give_back(&mut taken.by_network, network, self.amount);
         }
+    }
+}
+
+fn give_back<K: Hash + Eq>(held: &mut HashMap<K, u64>, by: K, amount: u64) {
+    let left = held.remove(&by).unwrap_or_default() - amount;
+    if left > 0 {
+        held.insert(by, left);
     }
 }
 
@@ -169,6 +251,28 @@ mod tests {
         assert!(take(0).is_none() && (1..10).any(|other| take(other).is_some()));
         drop(held);
         assert!(take(0).is_some());
+    }
+
+    #[test]
+    fn the_addresses_of_one_48_share_their_turns_a_quarter_of_a_pool_and_four_quotas() {
+        let limit = Limit { name: "x", most: 16 };
+        let elsewhere = Address::V6(256);
+
+        let turns = Turns::new();
+        let take = |home| turns.take(Address::V6(home)).now_or_never();
+        let _turns = Vec::from_iter((0..READS_AT_ONCE as u128).map(|home| take(home).unwrap()));
+        assert!(take(255).is_none());
+
+        let pool = Pool::new(limit);
+        let shares = [0, 1].map(|home| pool.take(Some(Address::V6(home)), 2).unwrap());
+        assert!(pool.take(Some(Address::V6(2)), 1).is_err() && pool.take(Some(elsewhere), 2).is_ok());
+        drop(shares);
+        assert!(locked(&pool.taken).by_network.is_empty());
+
+        let mut quota = AddressQuota::new(limit, Duration::from_secs(1));
+        let mut charge = |by| quota.charge(by, 16, Timestamp::default());
+        assert_eq!((0..256).filter(|home| charge(Address::V6(*home)).is_ok()).count(), 4);
+        assert!(charge(elsewhere).is_ok());
     }
 
     #[test]

@@ -17,6 +17,8 @@ pub(crate) enum Refusal {
     Banned,
     NotFound(&'static str),
     Over,
+    /// The stored backup is not the one that the caller expects.
+    OtherVersion,
     TooLarge,
     /// The limit of this name is reached.
     Limit(&'static str),
@@ -36,6 +38,7 @@ impl Refusal {
             Self::Banned => (403, ProblemCode::Banned, "The market's operator has banned this."),
             Self::NotFound(why) => (404, ProblemCode::NotFound, why),
             Self::Over => (409, ProblemCode::Over, "The wish is closed, or the offer was replaced or withdrawn."),
+            Self::OtherVersion => (409, ProblemCode::Over, "The backup has another version than the expected one."),
             Self::TooLarge => (413, ProblemCode::TooLarge, "The body is too large."),
             Self::Limit(_) => (429, ProblemCode::Limit, "A limit is reached. GET /v1/market lists them."),
             Self::Fault(_) => (500, ProblemCode::Failed, "The market failed. Try again later."),

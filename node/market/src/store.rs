@@ -12,12 +12,20 @@ mod ledger;
 mod links;
 mod origins;
 mod sellers;
+mod slots;
 #[cfg(test)]
 mod tests;
 mod watchers;
 mod wishes;
 
-use std::{io, thread::JoinHandle};
+use std::{
+    io,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    thread::JoinHandle,
+};
 
 use allod_core::log_limiter::LogLimiter;
 use tokio::sync::{mpsc, oneshot};
@@ -48,13 +56,25 @@ enum Job {
 
 /// The way to the database's thread.
 #[derive(Clone)]
-pub(crate) struct Store(mpsc::Sender<Job>);
+pub(crate) struct Store {
+    jobs: mpsc::Sender<Job>,
+    /// The last transaction failed.
+    is_failing: Arc<AtomicBool>,
+}
 
 impl Store {
     pub(crate) fn start(ledger: Ledger) -> io::Result<(Self, JoinHandle<()>)> {
         let (jobs, waiting) = mpsc::channel(JOBS_MAX);
-        let thread = std::thread::Builder::new().name("market".to_owned()).spawn(move || run(ledger, waiting))?;
-        Ok((Self(jobs), thread))
+        let is_failing = Arc::<AtomicBool>::default();
+        let flag = Arc::clone(&is_failing);
+        let thread =
+            std::thread::Builder::new().name("market".to_owned()).spawn(move || run(ledger, waiting, &flag))?;
+        Ok((Self { jobs, is_failing }, thread))
+    }
+
+    /// Whether the thread runs and keeps up, and its last transaction was committed.
+    pub(crate) fn is_working(&self) -> bool {
+        !self.jobs.is_closed() && self.jobs.capacity() > 0 && !self.is_failing.load(Ordering::Relaxed)
     }
 
     /// Runs work that writes nothing to the disk.
@@ -83,22 +103,22 @@ impl Store {
 
     /// Ends the thread after the work that is already waiting.
     pub(crate) async fn stop(&self) {
-        let _ = self.0.send(Job::Stop).await;
+        let _ = self.jobs.send(Job::Stop).await;
         self.ended().await;
     }
 
     /// Returns when the thread has ended.
     pub(crate) async fn ended(&self) {
-        self.0.closed().await;
+        self.jobs.closed().await;
     }
 
     async fn ask<T>(&self, job: Job, answer: oneshot::Receiver<Answer<T>>) -> Answer<T> {
-        self.0.send(job).await.map_err(|_| Refusal::Fault(None))?;
+        self.jobs.send(job).await.map_err(|_| Refusal::Fault(None))?;
         answer.await.map_err(|_| Refusal::Fault(None))?
     }
 }
 
-fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>) {
+fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
     let (mut batch, mut troubles, mut goes_on) = (Vec::new(), (LogLimiter::default(), LogLimiter::default()), true);
     while goes_on && waiting.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
         let mut changes = Vec::new();
@@ -110,12 +130,17 @@ fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>) {
             }
         }
         if !changes.is_empty() {
-            commit(&mut ledger, changes, &mut troubles);
+            commit(&mut ledger, changes, &mut troubles, is_failing);
         }
     }
 }
 
-fn commit(ledger: &mut Ledger, changes: Vec<Change>, (full, faults): &mut (LogLimiter, LogLimiter)) {
+fn commit(
+    ledger: &mut Ledger,
+    changes: Vec<Change>,
+    (full, faults): &mut (LogLimiter, LogLimiter),
+    is_failing: &AtomicBool,
+) {
     let begun = ledger.begin();
     let (kept, replies): (Vec<_>, Vec<_>) = changes.into_iter().map(|change| change(ledger)).unzip();
     let is_full = kept.contains(&Err(Refusal::FULL));
@@ -136,5 +161,7 @@ fn commit(ledger: &mut Ledger, changes: Vec<Change>, (full, faults): &mut (LogLi
             _ => {}
         }
     }
+    let has_fault = kept.iter().any(|outcome| matches!(outcome, Err(Refusal::Fault(_))));
+    is_failing.store(has_fault || committed.is_err(), Ordering::Relaxed);
     replies.into_iter().for_each(|reply| reply(committed.clone()));
 }

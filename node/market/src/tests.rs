@@ -3,6 +3,7 @@
 mod backups;
 mod boards;
 mod boxes;
+mod crowds;
 mod linked;
 pub(crate) mod posts;
 mod vectors;
@@ -102,6 +103,7 @@ impl World {
             scale: 1,
             carried: Carried::default(),
             gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
+            metrics: None,
         };
         change(&mut config);
         let (world, address) = (Arc::clone(self), config.listen);

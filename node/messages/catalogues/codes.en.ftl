@@ -35,6 +35,15 @@ code-reach-network = It only works on your own network. To use a code in a lette
 code-reach-computer = It only works on this computer. Run allod doctor to see how to let others reach you, then create a new code.
 code-reach-nowhere = Allod no longer gives out the addresses in this code, so it may not work any more. Create a new one.
 code-no-phones = Phones can’t use this code. They need one that was created after you added a market.
+code-dead-for-phones = Phones can no longer use this code, because you’ve removed every market in it. Print a new one.
+code-dead-listed = Phones can no longer use { $codes }, because you’ve removed every market in { $count ->
+    [one] that code
+   *[other] those codes
+}. Add a market, then print new codes: allod code add
+code-replace-ask = Every code you’ve printed will stop working, and so will open invitations that go through a market. Replace all counter codes?
+code-replaces = { $new } replaces { $old }.
+code-replaced = Take down the old codes, and print the new ones: allod code show ID --png code.png
+code-replaced-none = The counter has new keys. You have no codes to print.
 code-risk-down = No one can connect with this code right now, because every shard it leads to is down. It will work again when one of them is back or a standby takes over.
 code-risk-one-shard = This code only leads to one of your shards. No one can use it while that shard is down, or is served by a standby whose address isn’t in the code. A new code would lead to several shards.
 code-risk-one-computer = This code is missing an address that Allod now gives out. If that’s your standby’s address, no one can use the code while the standby is serving. A new code would include them all.
@@ -62,6 +71,7 @@ help-code-add-front = Use this multiaddr instead of Allod’s own, for a host na
 help-code-add-app = Make the code a link to this address, where people get Allod, so that a phone’s camera opens it
 help-code-show = Shows a code again
 help-code-remove = Withdraws a code
+help-code-replace = Replaces every code with a new one, if someone may have one of your backups and your 24 words
 help-any-code = The id of a counter code, or its first few characters
 help-code-png = Write the QR code to this PNG file
 help-code-svg = Write the QR code to this SVG file
@@ -110,5 +120,12 @@ page-code-withdraw-title = Withdraw this code?
 page-code-withdraw-how = Anyone who scans it from now on will be told it’s been withdrawn, wherever it’s printed. This can’t be undone. Customers who already used it stay connected.
 page-code-keep = Keep it
 page-code-withdrawn = The code has been withdrawn.
+page-code-replace = Replace all codes
+page-code-replace-title = Replace all codes?
+page-code-replace-why = Do this if someone may have one of your backups and your 24 words. They could pose as you to anyone who scans an old code.
+page-code-replace-how = Each code gets a replacement that asks for the same details. Printed codes stop working, and so do open invitations through a market. Customers stay connected.
+page-code-keep-all = Keep them
+page-code-replaced = Your codes have been replaced. Take down the old ones, and print these.
+page-code-dead-now = Phones can no longer use the counter code you created on { $day }. Print a new one.
 page-code-words = Your six words
 page-code-words-how = You connected by using a counter code or choosing an offer. Before { $peer } links you to your account, it will compare these words with you. If it sees different words, you’re connected with someone else.

@@ -35,6 +35,15 @@ code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une let
 code-reach-computer = Il ne fonctionne que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
 code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne fonctionne peut-être plus. Refaites-en un.
 code-no-phones = Les téléphones ne peuvent pas utiliser ce code. Il leur en faut un créé après l’ajout d’un marché.
+code-dead-for-phones = Les téléphones ne peuvent plus utiliser ce code : vous avez retiré tous ses marchés. Imprimez-en un nouveau.
+code-dead-listed = Les téléphones ne peuvent plus utiliser { $codes } : vous avez retiré tous { $count ->
+    [one] ses
+   *[other] leurs
+} marchés. Ajoutez un marché, puis imprimez de nouveaux codes : allod code add
+code-replace-ask = Tous vos codes imprimés cesseront de fonctionner, comme les invitations en cours qui passent par un marché. Remplacer tous les codes de comptoir ?
+code-replaces = { $new } remplace { $old }.
+code-replaced = Retirez les anciens codes, et imprimez les nouveaux : allod code show ID --png code.png
+code-replaced-none = Le comptoir a de nouvelles clés. Vous n’avez aucun code à imprimer.
 code-risk-down = Personne ne peut se relier par ce code en ce moment : toutes les partitions où il mène sont arrêtées. Il fonctionnera de nouveau dès que l’une d’elles reviendra ou qu’un Allod en réserve aura pris le relais.
 code-risk-one-shard = Ce code ne mène qu’à une seule de vos partitions. Personne ne peut s’en servir tant qu’elle est arrêtée, ou servie par un Allod en réserve dont le code n’a pas l’adresse. Un nouveau code mène à plusieurs.
 code-risk-one-computer = Il manque à ce code une adresse qu’Allod donne aujourd’hui. Si c’est celle de votre Allod en réserve, personne ne peut se servir du code tant que celui-ci a le relais. Un nouveau code les contient toutes.
@@ -62,6 +71,7 @@ help-code-add-front = Inscrire cette multiadresse à la place de celles d’Allo
 help-code-add-app = Faire du code un lien vers cette adresse, où l’on obtient Allod, pour que l’appareil photo d’un téléphone l’ouvre
 help-code-show = Affiche de nouveau un code
 help-code-remove = Retire un code
+help-code-replace = Remplace chaque code par un nouveau, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
 help-any-code = L’identifiant d’un code de comptoir, ou son début
 help-code-png = Écrire le code QR dans ce fichier PNG
 help-code-svg = Écrire le code QR dans ce fichier SVG
@@ -110,5 +120,12 @@ page-code-withdraw-title = Retirer ce code ?
 page-code-withdraw-how = Toute personne qui le scannera ensuite apprendra qu’il est retiré, où qu’il soit imprimé. C’est définitif. Les clients venus par ce code restent reliés.
 page-code-keep = Le garder
 page-code-withdrawn = Le code est retiré.
+page-code-replace = Remplacer tous les codes
+page-code-replace-title = Remplacer tous les codes ?
+page-code-replace-why = À faire si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots. Il pourrait se faire passer pour vous auprès de qui scanne un ancien code.
+page-code-replace-how = Chaque nouveau code demande les mêmes informations. Les codes imprimés cessent de fonctionner, comme les invitations en cours par un marché. Vos clients restent reliés.
+page-code-keep-all = Les garder
+page-code-replaced = Vos codes sont remplacés. Retirez les anciens, et imprimez ceux-ci.
+page-code-dead-now = Les téléphones ne peuvent plus utiliser le code de comptoir créé le { $day }. Imprimez-en un nouveau.
 page-code-words = Vos six mots
 page-code-words-how = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant de vous rattacher à votre compte, { $peer } comparera ces mots avec vous. Si l’entreprise en voit d’autres, vous êtes en relation avec quelqu’un d’autre.

@@ -210,6 +210,8 @@ page-serve-site-proven = { $site } confirms who you are. Your customers will see
 page-serve-site-denied = { $site } doesn’t confirm who you are yet. The file is missing, or it’s the wrong one.
 page-serve-site-unchecked = { $site } didn’t respond over HTTPS. Check the spelling and try again later.
 page-serve-site-other = Use a different website
+page-serve-site-key = Replace the key
+page-serve-site-key-what = Do this if someone may have one of your backups and your 24 words. Customers see a warning until you publish the new file.
 page-serve-site-remove = Remove verification
 page-serve-site-remove-what = Your customers will see a warning until you verify a website again.
 
@@ -226,7 +228,6 @@ page-lend-nothing = There’s nothing else to lend. Add more details first.
 page-lend-tick = Tick what it can have. Only what’s <mark>marked</mark> is sent.
 page-lend-nothing-ticked = Nothing was ticked, so nothing was lent.
 page-lend-done = You lent { $things } to { $peer }.
-page-lend-queued = You lent { $things } to { $peer }. It will get this as soon as it can be reached.
 page-lend-requests = Ask { $peer } about your data
 page-lend-see = See what it has
 page-lend-correct = Ask for a correction

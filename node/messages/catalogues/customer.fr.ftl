@@ -210,6 +210,8 @@ page-serve-site-proven = { $site } confirme qui vous êtes. Vos clients le verro
 page-serve-site-denied = { $site } ne confirme pas encore qui vous êtes : le fichier manque, ou ce n’est pas le bon.
 page-serve-site-unchecked = { $site } n’a pas répondu en HTTPS. Relisez le nom, puis vérifiez à nouveau plus tard.
 page-serve-site-other = Indiquer un autre site
+page-serve-site-key = Remplacer la clé
+page-serve-site-key-what = À faire si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots. Vos clients verront un avertissement jusqu’à la publication du nouveau fichier.
 page-serve-site-remove = Retirer la preuve
 page-serve-site-remove-what = Vos clients verront un avertissement jusqu’à ce que vous fassiez de nouveau vérifier un site.
 
@@ -226,7 +228,6 @@ page-lend-nothing = Il n’y a rien d’autre à prêter. Complétez vos coordon
 page-lend-tick = Cochez ce que vous prêtez. Seul ce qui est <mark>surligné</mark> est envoyé.
 page-lend-nothing-ticked = Rien n’était coché, donc rien n’a été prêté.
 page-lend-done = Vous avez prêté { $things } à { $peer }.
-page-lend-queued = Vous avez prêté { $things } à { $peer }. Cela partira dès que l’entreprise sera joignable.
 page-lend-requests = Écrire à { $peer } au sujet de vos données
 page-lend-see = Voir ce qu’elle a
 page-lend-correct = Faire corriger

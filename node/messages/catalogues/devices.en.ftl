@@ -28,6 +28,11 @@ devices-blocked-loans = Loans made on that device continue. To take them back, r
 devices-loan = { $peer } has { $things }. To take it back: allod devices revoke { $id }
 devices-loan-requested = { $peer } has { $things }. You’ve asked that device to take it back.
 devices-loan-blocked = { $peer } had { $things } when that device was last in contact.
+devices-loan-taken-back = That device has taken { $things } back from { $peer }, which hasn’t been told yet.
+devices-loan-unsent = { told-word-queued }. Open Allod on that device.
+devices-loan-kept = { told-word-kept }.
+devices-loan-end-kept = { told-word-kept }. A market can lose a message, so open Allod on that device until it’s confirmed.
+devices-page-ending = You took something back on another device, and it isn’t delivered yet
 devices-also-lent = { $device } also lends { $things } to { $peer }. That loan is separate, and you can take it back under Devices.
 devices-unlisted = { $count ->
         [one] One older loan is only shown on that device.

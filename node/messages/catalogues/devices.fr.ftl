@@ -28,6 +28,11 @@ devices-blocked-loans = Les prêts faits sur cet appareil-là continuent. Pour l
 devices-loan = { $peer } a { $things }. Pour le reprendre : allod devices revoke { $id }
 devices-loan-requested = { $peer } a { $things }. Vous avez demandé à cet appareil de le reprendre.
 devices-loan-blocked = { $peer } avait { $things } lors du dernier contact avec cet appareil.
+devices-loan-taken-back = Cet appareil a repris { $things } à { $peer }, qui ne le sait pas encore.
+devices-loan-unsent = { told-word-queued }. Ouvrez Allod sur cet appareil.
+devices-loan-kept = { told-word-kept }.
+devices-loan-end-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod sur cet appareil jusqu’à la confirmation.
+devices-page-ending = Vous avez repris quelque chose sur un autre appareil, et ce n’est pas encore remis
 devices-also-lent = { $device } prête aussi { $things } à { $peer }. Ce prêt est distinct : vous pouvez le reprendre dans Appareils.
 devices-unlisted = { $count ->
         [one] Un prêt plus ancien n’est affiché que sur cet appareil-là.

@@ -326,17 +326,20 @@ things-and = { $things } and { $last }
 
 ## Who was told.
 
-told-delivered = { $peers } { $count ->
-    [one] has
-   *[other] have
- } received it.
-told-offline = { $peers } { $count ->
-    [one] is offline. This will stay queued until it
-   *[other] are offline. This will stay queued until they
- } can be reached, directly or through a market, so leave Allod running.
-told-unanswered = { $peers } { $count ->
-    [one] is online but hasn’t confirmed this yet.
-   *[other] are online but haven’t confirmed this yet.
+told-delivered = { told-word-delivered } to { $peers }.
+told-word-queued = Not sent yet
+told-word-kept = Waiting at the market
+told-word-delivered = Delivered
+told-word-confirmed = Confirmed
+told-keep-open = { told-word-queued }. Keep Allod open.
+told-kept = { told-word-kept }. { $peers } { $count ->
+    [one] hasn’t
+   *[other] haven’t
+ } received it yet.
+told-offline = { told-keep-open } { $peers } will get it as soon as they can be reached.
+told-unanswered = { told-keep-open } { $peers } { $count ->
+    [one] is online but hasn’t answered.
+   *[other] are online but haven’t answered.
  }
 told-suspended = { $peer } won’t get this: your data was restored, so your loans to them are paused.
     .try = allod resume { $peer }

@@ -327,18 +327,21 @@ things-and = { $things } et { $last }
 
 ## Qui est prévenu.
 
-told-delivered = { $peers } { $count ->
-    [one] l’a reçu
-   *[other] l’ont reçu
- }.
-told-offline = { $peers } { $count ->
-    [one] est hors ligne
-   *[other] sont hors ligne
- }. L’envoi reste en attente jusqu’à ce qu’il puisse se faire, directement ou par un marché : laissez tourner Allod.
-told-unanswered = { $peers } { $count ->
-    [one] est en ligne, mais n’a pas encore accusé réception
-   *[other] sont en ligne, mais n’ont pas encore accusé réception
- }.
+told-delivered = { told-word-delivered } à { $peers }.
+told-word-queued = Pas encore envoyé
+told-word-kept = En attente au marché
+told-word-delivered = Remis
+told-word-confirmed = Confirmé
+told-keep-open = { told-word-queued }. Laissez Allod ouvert.
+told-kept = { told-word-kept }. { $peers } { $count ->
+    [one] ne l’a
+   *[other] ne l’ont
+ } pas encore reçu.
+told-offline = { told-keep-open } L’envoi à { $peers } se fera dès que la liaison reprendra.
+told-unanswered = { told-keep-open } { $peers } { $count ->
+    [one] est en ligne, mais n’a pas répondu.
+   *[other] sont en ligne, mais n’ont pas répondu.
+ }
 told-suspended = { $peer } ne le recevra pas : ce que vous lui prêtez est en pause depuis que vos données ont été restaurées.
     .try = allod resume { $peer }
 told-older-copy = { $peer } ne le recevra pas : vos données sont plus anciennes que la dernière version vue de son côté, et plus rien n’est partagé.

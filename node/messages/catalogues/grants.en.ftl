@@ -13,6 +13,9 @@ taken-back = { $peer } took back { $path } on { $at }.
     .try = allod loans --held { $peer }
 several-purposes = { $peer } lends you { $path } for several purposes: { $purposes }. Choose the one you’re reading it for.
     .try = allod get { $path } --from { $peer } --purpose PURPOSE
+mixed-address = { $peer } lent you these parts of an address at different times, so they may belong to different addresses.
+    .try = allod get { $record } --from { $peer }
+loan-older-entries = Older entries or uses are left out. To see them all: allod log { $peer }, and allod used { $peer }
 other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = You gave { $path } back to { $peer } on { $at }.
@@ -44,6 +47,8 @@ clocks-differ = You can’t read your copy because your clock and the one at { $
     .try = check the date and time on this computer; if they’re right, tell { $peer }
 lease-over = You haven’t heard from { $peer } since { $heard }, so your copy could only be read until { $ended }.
     .try = allod peers show { $peer }
+lender-paused = { $peer } says it restored a backup, so its loans are paused until { $until }. If you know that’s true, you can end the pause.
+    .try = allod resume { $peer }
 not-arrived = No value for { $path } has arrived from { $peer } yet.
     .try = allod sync { $peer }
 no-live-answer = { $peer } has to be online for you to read this, and it didn’t respond.
@@ -116,25 +121,17 @@ revoke-done = { $peer } no longer gets { $things }.
 revoke-done-undelivered = { $peer } won’t get { $things }. Nothing had been sent yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
     .try = allod take-back { $grant }
-revoke-heard = { $peer } has been told. It hasn’t yet said it has removed its copy.
-revoke-purge-confirmed = { $peer } has been told, and says it has removed its copy.
-revoke-away = { $peer } is offline. { $has-until ->
-    [yes] It can read its copy until { $until } at the latest.
-   *[no] It will only be told if it can be reached again, so leave Allod running.
- }
-revoke-kept = { $peer } hasn’t received this yet. A market says it’s holding the message until they’re back online. { $has-until ->
-    [yes] In the meantime, they can read their copy until { $until } at the latest.
-   *[no] They’ll find out when they collect it.
- }
-revoke-unanswered = { $peer } is online, but hasn’t confirmed this yet. { $has-until ->
-    [yes] It can read its copy until { $until } at the latest.
-   *[no] {""}
- }
-revoke-untold = { $peer } can’t be told because your data is older than the version it knows. { $has-until ->
-    [yes] It can read its copy until { $until } at the latest.
-   *[no] It keeps its copy.
- }
-    .try = allod forget { $peer }, and ask the other side to do the same
+revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
+revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
+revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
+revoke-kept = { told-word-kept }. A market can lose a message, so open Allod and look again until { $peer } has confirmed.
+revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts after the pause.
+revoke-readable = { $peer } can read its copy until { $until } at the latest.
+revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
+loans-unlisted = This copy of your data may not list all that { $peer } gets from you. Taking everything back ends the rest too.
+    .try = allod take-back { $peer }
+revoke-everything-ask = This copy of your data may not list all your loans. Take everything back from { $peer }?
+revoke-anything = anything
 revoke-limits = { $peer } may remember what it has already read.
 revoke-downloaded = { $peer } downloaded some of this as a file, which it may still have. Its Allod asks it to delete the file, but can’t delete the file itself.
 used-downloaded = { $count ->
@@ -177,7 +174,7 @@ purge-not-said = { $peer } hasn’t yet said it has removed its copy.{ $has-unti
     [yes] {" "}It can read it until { $until } at the latest.
    *[no] {""}
  }
-purge-untold = not told yet
+purge-untold = not delivered yet
 purge-unconfirmed-untold = { $peer } hasn’t been told yet. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
@@ -235,6 +232,7 @@ log-gift-stopped = stopped sending updates to { $selectors }
 log-gift-refused = refused further updates to { $selectors }
 log-gift-ended = expects no more updates to { $selectors }
 log-purged = said it had removed its copy of { $selectors }
+log-purged-unknown = said it had removed its copy of a loan that isn’t listed here
 log-purged-cells = said it had discarded the values removed from { $selectors }
 log-read = asked to read { $selectors }
 log-served = replied with the value of { $selectors }

@@ -13,6 +13,9 @@ taken-back = { $peer } a repris { $path } le { $at }.
     .try = allod loans --held { $peer }
 several-purposes = { $peer } vous prête { $path } pour plusieurs finalités : { $purposes }. Précisez celle de votre lecture.
     .try = allod get { $path } --from { $peer } --purpose FINALITÉ
+mixed-address = { $peer } vous a prêté ces éléments à des dates différentes : ils ne forment peut-être pas une même adresse.
+    .try = allod get { $record } --from { $peer }
+loan-older-entries = Des entrées ou des utilisations plus anciennes ne sont pas affichées. Pour tout voir : allod log { $peer }, puis allod used { $peer }
 other-purpose = { $peer } vous prête { $path } pour { $purposes }, pas pour { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = Vous avez rendu { $path } à { $peer } le { $at }.
@@ -44,6 +47,8 @@ clocks-differ = Vous ne pouvez pas lire votre copie, car votre horloge a { $minu
     .try = vérifiez la date et l’heure de cet ordinateur ; si elles sont justes, prévenez { $peer }
 lease-over = { $peer } n’a pas donné de nouvelles depuis le { $heard } : votre copie n’était lisible que jusqu’au { $ended }.
     .try = allod peers show { $peer }
+lender-paused = { $peer } dit avoir restauré une sauvegarde : ses prêts sont en pause jusqu’au { $until }. Si vous savez que c’est vrai, vous pouvez lever la pause.
+    .try = allod resume { $peer }
 not-arrived = { $peer } ne vous a encore envoyé aucune valeur pour { $path }.
     .try = allod sync { $peer }
 no-live-answer = { $peer } doit être en ligne pour cette lecture, et n’a pas répondu.
@@ -116,25 +121,17 @@ revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : rien n’était encore parti.
 revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
     .try = allod take-back { $grant }
-revoke-heard = { $peer } est au courant, mais n’a pas encore dit avoir supprimé sa copie.
-revoke-purge-confirmed = { $peer } est au courant et dit avoir supprimé sa copie.
-revoke-away = { $peer } est hors ligne{ $has-until ->
-    [yes] {" "}et peut lire sa copie jusqu’au { $until } au plus tard.
-   *[no] , et ne le saura que si Allod peut de nouveau établir le contact : laissez-le tourner.
- }
-revoke-kept = { $peer } ne l’a pas encore reçu. Un marché dit le garder jusqu’à son retour. { $has-until ->
-    [yes] D’ici là, sa copie reste lisible, jusqu’au { $until } au plus tard.
-   *[no] { $peer } ne le saura qu’après avoir récupéré le message.
- }
-revoke-unanswered = { $peer } est en ligne, mais n’a pas encore répondu{ $has-until ->
-    [yes] {" "}; sa copie reste lisible jusqu’au { $until } au plus tard.
-   *[no] .
- }
-revoke-untold = Impossible d’avertir { $peer } : vos données sont plus anciennes que la version connue de son côté. { $has-until ->
-    [yes] Sa copie reste lisible jusqu’au { $until } au plus tard.
-   *[no] Sa copie reste en sa possession.
- }
-    .try = allod forget { $peer }, et demandez à votre correspondant d’en faire autant
+revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
+revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
+revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
+revoke-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
+revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’après la pause.
+revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
+revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
+loans-unlisted = Cette copie de vos données ne connaît peut-être pas tout ce que reçoit { $peer }. Tout reprendre met aussi fin au reste.
+    .try = allod take-back { $peer }
+revoke-everything-ask = Cette copie de vos données ne connaît peut-être pas tous vos prêts. Tout reprendre à { $peer } ?
+revoke-anything = rien
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
 revoke-downloaded = { $peer } en a téléchargé une partie dans un fichier, qui peut subsister. Son Allod lui demande de supprimer ce fichier, mais ne peut pas le faire à sa place.
 used-downloaded = { $count ->
@@ -171,7 +168,7 @@ purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-
     [yes] {" "}Elle reste lisible jusqu’au { $until } au plus tard.
    *[no] {""}
  }
-purge-untold = pas encore au courant
+purge-untold = pas encore remis
 purge-unconfirmed-untold = { $peer } ne le sait pas encore. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
@@ -227,6 +224,7 @@ log-gift-stopped = n’envoie plus les changements de { $selectors }
 log-gift-refused = ne veut plus recevoir { $selectors }
 log-gift-ended = n’attend plus de changements de { $selectors }
 log-purged = dit avoir supprimé sa copie de { $selectors }
+log-purged-unknown = a dit avoir supprimé sa copie d’un prêt qui ne figure pas ici
 log-purged-cells = dit avoir supprimé les valeurs retirées de { $selectors }
 log-read = a demandé à lire { $selectors }
 log-served = a répondu avec la valeur de { $selectors }

@@ -12,11 +12,11 @@ node-market-backup-of-company = A company can’t keep its backup at a market, b
 ## Output and the page.
 
 market-backup-title = Keep a backup at a market
-market-backup-lead = Allod replaces it after every change. You can restore it on a phone or a computer, with your 24 words and the market’s address.
-market-backup-which = Which market?
+market-backup-lead = Allod replaces it after every change, also at your own markets. To restore it, you need your 24 words and a market’s address.
+market-backup-which = Which markets? Two are safer than one.
 market-backup-who = It’s run by whoever controls { $host }. Allod hasn’t checked who that is.
 market-backup-named-by = It was chosen by { $peers }, who may also run it.
-market-backup-other = Or the address of another market
+market-backup-other = The address of another market
 market-backup-other-who = Choose one whose operator you know.
 market-backup-words = Your 24 words alone open this backup: anyone who has them can fetch it and read everything, without your device or your passphrase. The market can’t read it. It sees your IP address, the backup’s size and when it changes, and it could lose it or keep older versions.
 market-backup-ask = Keep a backup there?
@@ -25,23 +25,28 @@ market-backup-none-chosen = Choose a market, or enter the address of one.
 market-backup-restore-how = Your backup has been saved. Write { $market } next to your 24 words. You’ll need both to restore it.
 market-backup-off = You don’t keep a backup at a market.
 market-backup-current = Your backup at { $market } is up to date.
+market-backup-checking = Allod is checking that { $market } still has your backup.
+market-backup-also = An up-to-date backup is at { $market }.
+market-backup-shortened = To fit, it leaves out some of what { $peers } sent you. It has your own data and all your loans.
+market-backup-superseded = Another device has saved a newer backup at { $market }, so this one has stopped. To replace that backup with this device’s data, choose the market again.
 market-backup-behind = Allod is updating your backup at { $market }.
 market-backup-failing = { $market } can’t be reached, or won’t take your latest backup. The one there may lack recent changes, and contain what you’ve removed since. Allod will keep trying.
 market-backup-too-large = Your data is now too large for { $market }. Save a backup as a file instead. { $kept ->
-        [0] Allod has asked the market to remove the old one, which contained data you’ve removed or taken back.
+        [0] Don’t count on an older one there: Allod removes it once you remove or take back something.
        *[other] The old one stays there until you next remove or take back something.
     }
 market-backup-restored = Your backup at { $market } hasn’t been updated since you restored your data. Choose a market again, or remove that backup.
 market-backup-thief = If your old device was stolen, whoever has it may have these 24 words too, and could read any new backup at a market. In that case, take back your loans and set up Allod again with new words.
 market-backup-deleting = { $market } hasn’t confirmed that it removed your earlier backup. Allod will keep asking.
 market-backup-stop = Stop, and remove that backup
-market-backup-stopped = The market says it has removed your backup.
+market-backup-stopped = The market says it no longer has a backup from this device.
 market-backup-replaced = Allod will replace your backup at { $market } as soon as it can reach that market.
 market-backup-holds = It stays in your earlier backup at { $market } until you replace or remove that.
 market-backup-news = Your backup needs attention
 market-backup-see = See your backup
 market-backup-file = Save a backup as a file
 doctor-backup-market = { $market } keeps one, and Allod replaces it after every change
+doctor-backup-pending = Allod is checking or updating the one at { $market }
 
 ## Help.
 

@@ -66,6 +66,7 @@ help-market-serve-round = How often new quote requests are released, as a batch;
 help-market-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
 help-market-serve-scale = For a busy shop’s own market: multiply the limits on new customers, boxes and traffic by this number, from 1 to 16
 help-market-serve-gossip = Where it listens for linked markets, such as /ip4/0.0.0.0/tcp/4100
+help-market-serve-metrics = Where it serves /metrics, without a key, such as 127.0.0.1:9400
 help-market-serve-country = Only host the boards for these countries
 help-market-serve-category = Only host the boards for these categories
 help-market-ban = Bans a domain, a quote request or another market from the market you run

@@ -66,6 +66,7 @@ help-market-serve-round = Les nouvelles demandes de devis paraissent ensemble, �
 help-market-serve-size = Il n’accepte plus rien de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
 help-market-serve-scale = Pour le marché d’une boutique très fréquentée : multiplier par ce nombre, de 1 à 16, les limites sur les nouveaux clients, les boîtes et le trafic
 help-market-serve-gossip = Où il écoute les marchés reliés, par exemple /ip4/0.0.0.0/tcp/4100
+help-market-serve-metrics = Où il publie /metrics, sans clé, par exemple 127.0.0.1:9400
 help-market-serve-country = Ne tenir que les tableaux de ces pays
 help-market-serve-category = Ne tenir que les tableaux de ces catégories
 help-market-ban = Exclut de votre marché un domaine, une demande de devis ou un autre marché

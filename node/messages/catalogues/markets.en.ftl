@@ -62,12 +62,24 @@ markets-sees-proxy = The market sees your proxy’s IP address, the times you’
 markets-add-ask = Contact { $market } and use it from now on?
 markets-added = You’re now using { $market }. Others can reach you through it when they can’t reach you directly.
 markets-added-selling = You’re now selling at { $market }. To see its quote requests: allod intents
-markets-removed = { $market } is no longer one of your markets. Anyone you could only reach there will no longer hear from you, even if you take something back.
+markets-removed = { $market } is no longer one of your markets.
+markets-still-read = Allod still collects messages there from { $peers } while their loans run, so that they can take them back.
+markets-offered = { $peer } can also be reached at { $market }
+markets-offered-why = Use it, so that { $peer } still hears from you if another way fails. The market sees your IP address and when you talk, but not what you lend.
+markets-offered-line = { $peer } can also be reached at { $market }, which you don’t use yet.
+    .try = allod market follow { $peer }
+markets-follow = Use it for { $peer }
+markets-follow-ask = Contact { $market } to reach { $peer }?
+markets-followed = You now also reach { $peer } through { $market }.
+markets-follow-none = { $peer } hasn’t named a market that is new to you.
+    .try = allod peers show { $peer }
+markets-two = Use two markets. With only one, you won’t learn that customers have taken their data back if it fails or loses its messages.
+event-box-lost = the market { $id } has lost its messages from { $peer }, who may have taken something back
 markets-cut-off = It was the only market you shared with { $peers }. Unless you can reach each other directly, nothing will get through until you add it again.
 markets-cut-off-lent = Warning: { $peers } may still be able to read what you lent until it expires, even if you take it back.
 markets-removed-selling = Your offers will stay at that market until they expire, but you won’t know if someone chooses one there. To withdraw them, add the market again first.
 markets-none-own = You haven’t added any markets of your own. To add one: allod market add URL
-markets-by-invitation = { $market } is only used to reach { $peers }, because it was in their invitation. This stops once you’ve ended the connection (allod forget) and they’ve been told.
+markets-by-invitation = { $market } is only used to reach { $peers }, who named it or still lend to you there. This stops once you’ve ended the connection (allod forget) and they’ve been told.
 markets-none = You aren’t using any markets. You need one to connect two homes, or to get offers from companies you don’t know: allod market add URL
 markets-suggested = Included with Allod: { $market }
 markets-answers = responding
@@ -84,10 +96,6 @@ markets-accept-names = This invitation goes through { $count ->
    *[other] the markets { $markets } if the other side can’t be reached directly. They see
  } your IP address and when you two talk, but not what you lend.
 markets-accept-ask = Continue?
-markets-told-kept = { $count ->
-    [one] { $peers } hasn’t received it yet. A market says it’s holding the sealed message until they’re back.
-   *[other] { $peers } haven’t received it yet. A market says it’s holding the sealed message until they’re back.
- }
 markets-reach-direct = You have a public address, so others can reach you directly unless a firewall blocks them.
 markets-reach-market = Others reach you through a market when they can’t reach you directly.
 markets-reach-none = No one outside your own network can reach you. You can still contact companies. To connect to another home, you need a working market.
@@ -101,7 +109,7 @@ page-markets-lead = { markets-what } Markets are optional, and you can use up to
 markets-what = A market is a website that lists quote requests and offers, and passes on sealed messages when two computers can’t reach each other.
 page-markets-none = You aren’t using any markets.
 page-markets-none-own = You haven’t added any markets of your own.
-page-markets-by-invitation = { $market } is only used to reach { $peers }, because it was in their code. This stops once you’ve ended the connection and they’ve been told.
+page-markets-by-invitation = { $market } is only used to reach { $peers }, who named it or still lend to you there. This stops once you’ve ended the connection and they’ve been told.
 page-markets-answers = It’s responding.
 page-markets-silent = It isn’t responding right now.
 page-markets-sells = What you sell here: { $things }. Where: { $areas }.
@@ -121,15 +129,12 @@ page-markets-needed-shop = Customers outside your own network can’t reach you,
 page-markets-via-direct = Connected directly.
 page-markets-via-market = Connected through a market, which can’t read what is lent.
 page-markets-between = They don’t have a public address. If they’re on another network and can’t reach you either, you both need to use the same market.
-page-markets-theirs = They can be reached at the market { $market }, which you don’t use.
 page-markets-accept-title = { $count ->
     [one] This code goes through a market
    *[other] This code goes through markets
  }
 page-markets-accept-lead = The other side chose this. If they can’t be reached directly, Allod will contact them there, now and in future. It won’t be used for anything else. Nothing has been contacted yet.
 page-markets-accept-do = Agree and connect
-page-markets-taken = A market says it’s holding this for { $peer }
-page-markets-taken-how = { $peer } hasn’t received it yet, but can collect it from there even while Allod is closed.
 
 ## Help.
 
@@ -142,6 +147,9 @@ help-market-add-area = Where you sell: a country (FR) or a region (FR-69); can b
 help-market-add-proxy = Contact it only through this proxy, such as Tor’s socks5://127.0.0.1:9050. A password typed here stays in your shell’s history
 help-market-remove = Stops using a market
 help-market-remove-url = An address listed by allod markets
+help-market-follow = Uses the markets that a company has newly named, for that company alone
+help-market-follow-peer = Its name in allod peers
+help-market-lost = Lists the customers whose messages a market has lost, and who haven’t been in touch since
 help-markets = Lists your markets and whether they’re responding
 
 ## What is sold at a market, and why one fails.

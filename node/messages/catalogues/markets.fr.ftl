@@ -62,12 +62,24 @@ markets-sees-proxy = Le marché voit l’adresse IP de votre proxy, quand vous �
 markets-add-ask = Contacter { $market }, et l’utiliser désormais ?
 markets-added = Vous utilisez maintenant { $market }. On peut vous joindre par ce marché quand on ne le peut pas directement.
 markets-added-selling = Vous vendez maintenant sur { $market }. Pour voir les demandes de devis : allod intents
-markets-removed = { $market } ne fait plus partie de vos marchés. Les relations qui n’étaient joignables que là ne reçoivent plus rien de vous, même quand vous reprenez quelque chose.
+markets-removed = { $market } ne fait plus partie de vos marchés.
+markets-still-read = Allod y relève encore les messages de { $peers } tant que leurs prêts durent, pour qu’ils puissent être repris.
+markets-offered = { $peer } est aussi joignable par { $market }
+markets-offered-why = Utilisez-le pour joindre { $peer } même si une autre voie tombe en panne. Le marché voit votre adresse IP et l’heure de vos échanges, mais pas ce que vous prêtez.
+markets-offered-line = { $peer } est aussi joignable par { $market }, que vous n’utilisez pas encore.
+    .try = allod market follow { $peer }
+markets-follow = L’utiliser pour { $peer }
+markets-follow-ask = Contacter { $market } pour joindre { $peer } ?
+markets-followed = Vous joignez désormais aussi { $peer } par { $market }.
+markets-follow-none = { $peer } n’a indiqué aucun marché nouveau pour vous.
+    .try = allod peers show { $peer }
+markets-two = Utilisez deux marchés. Avec un seul, s’il tombe en panne ou perd ses messages, vous ne saurez pas que des clients ont repris leurs données.
+event-box-lost = le marché { $id } a perdu les messages de { $peer }, qui a peut-être repris quelque chose
 markets-cut-off = C’était votre seul marché en commun avec { $peers }. Sauf liaison directe, plus rien ne passe entre vous tant que vous ne l’ajoutez pas de nouveau.
 markets-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut rester lisible de leur côté jusqu’à l’expiration du prêt, même si vous le reprenez.
 markets-removed-selling = Vos offres restent sur ce marché jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce marché de nouveau.
 markets-none-own = Vous n’avez ajouté aucun marché vous-même. Pour en ajouter un : allod market add URL
-markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont l’invitation l’indiquait. Cela cesse quand vous mettez fin à la relation (allod forget) et que l’autre côté l’a appris.
+markets-by-invitation = { $market } ne sert qu’à joindre { $peers }, à sa demande ou pour un prêt en cours. Cela cesse une fois la relation terminée (allod forget) et la nouvelle remise.
 markets-none = Vous n’utilisez aucun marché. Il en faut un pour relier deux domiciles, ou pour recevoir des offres d’entreprises que vous ne connaissez pas : allod market add URL
 markets-suggested = Proposé avec Allod : { $market }
 markets-answers = répond
@@ -84,10 +96,6 @@ markets-accept-names = À défaut de liaison directe, cette invitation passe par
    *[other] les marchés { $markets }. Ils voient
  } votre adresse IP et les moments où vous échangez, mais pas ce que vous prêtez.
 markets-accept-ask = Continuer ?
-markets-told-kept = { $count ->
-    [one] { $peers } ne l’a pas encore reçu. Un marché dit le garder, scellé, jusqu’à son retour.
-   *[other] { $peers } ne l’ont pas encore reçu. Un marché dit le garder, scellé, jusqu’à leur retour.
- }
 markets-reach-direct = Vous avez une adresse publique : on peut vous joindre directement, sauf si un pare-feu l’empêche.
 markets-reach-market = On vous joint par un marché quand on ne le peut pas directement.
 markets-reach-none = Hors de votre réseau, personne ne peut vous joindre. Vous pouvez tout de même contacter les entreprises. Pour vous relier à un autre domicile, il faut un marché qui répond.
@@ -101,7 +109,7 @@ page-markets-lead = { markets-what } Les marchés sont facultatifs, et vous pouv
 markets-what = Un marché est un site qui publie des demandes de devis et des offres, et qui transmet des messages scellés quand deux ordinateurs ne peuvent pas se joindre.
 page-markets-none = Vous n’utilisez aucun marché.
 page-markets-none-own = Vous n’avez ajouté aucun marché vous-même.
-page-markets-by-invitation = { $market } sert seulement à joindre { $peers }, dont le code l’indiquait. Cela cesse quand vous mettez fin à la relation et que l’autre côté l’a appris.
+page-markets-by-invitation = { $market } ne sert qu’à joindre { $peers }, à sa demande ou pour un prêt en cours. Cela cesse une fois la relation terminée et la nouvelle remise.
 page-markets-answers = Il répond.
 page-markets-silent = Il ne répond pas en ce moment.
 page-markets-sells = Vous vendez ici : { $things }. Où : { $areas }.
@@ -121,15 +129,12 @@ page-markets-needed-shop = Hors de votre réseau, vos clients ne peuvent pas vou
 page-markets-via-direct = Liaison directe.
 page-markets-via-market = Liaison par un marché, qui ne peut pas lire ce qui est prêté.
 page-markets-between = Cette relation n’a pas d’adresse publique. Si elle est sur un autre réseau et ne peut pas non plus vous joindre, il vous faut un marché en commun.
-page-markets-theirs = Cette relation est joignable par le marché { $market }, que vous n’utilisez pas.
 page-markets-accept-title = { $count ->
     [one] Ce code passe par un marché
    *[other] Ce code passe par des marchés
  }
 page-markets-accept-lead = C’est le choix de votre correspondant. À défaut de liaison directe, Allod l’y contacte, maintenant et par la suite, et ne s’en sert pour rien d’autre. Rien n’a encore été contacté.
 page-markets-accept-do = Accepter et me relier
-page-markets-taken = Un marché dit le garder pour { $peer }
-page-markets-taken-how = { $peer } ne l’a pas encore reçu, et peut l’y retirer même si Allod est fermé.
 
 ## Aide.
 
@@ -142,6 +147,9 @@ help-market-add-area = Où vous vendez : un pays (FR) ou une partie d’un pays 
 help-market-add-proxy = Ne le contacter que par ce proxy, par exemple socks5://127.0.0.1:9050 pour Tor. Un mot de passe tapé ici reste dans l’historique du shell
 help-market-remove = Cesse d’utiliser un marché
 help-market-remove-url = Une adresse qu’affiche allod markets
+help-market-follow = Utilise les marchés qu’une entreprise vient d’indiquer, pour elle seule
+help-market-follow-peer = Son nom dans allod peers
+help-market-lost = Affiche les clients dont un marché a perdu les messages, et qui ne se sont pas manifestés depuis
 help-markets = Liste vos marchés, et indique s’ils répondent
 
 ## Ce qui se vend sur un marché, et ses pannes.

@@ -101,6 +101,10 @@ check-markets = markets
 check-peers = connections
 check-node = Allod
 check-backup = backup
+check-boxes = lost messages
+check-redundancy = second market
+check-codes = counter codes
+check-certificate = certificate
 check-limits = limits
 check-review = restore
 check-memory = memory
@@ -168,7 +172,31 @@ doctor-market-silent = Your market { $market } isn’t responding.
 doctor-market-needed = { $peer } has no public address. If they’re on another network and can’t reach you either, you both need the same market.
     .try = on both sides: allod market add URL; then ask them for an invitation and run: allod accept --moved { $peer }
 doctor-market-theirs = { $peer } can be reached at the market { $market }, which you don’t use. Unless you can reach each other directly, they won’t get any updates from you, even when you take something back.
-    .try = allod market add { $market }
+    .try = allod market follow { $peer }
+doctor-boxes-lost = The market { $market } has lost messages. You may not have heard that these customers took their data back: { $peers }.
+    .try = don’t use their data until they’re back in touch; allod market lost lists them all
+doctor-market-single = Customers reach you through one market, { $market }. If it fails or loses its messages, you won’t learn that they took their data back.
+    .try = allod market add URL, with a second market
+doctor-codes-dead = { $count ->
+    [one] One printed code names
+   *[other] { $count } printed codes name
+ } only markets that you no longer use, so phones can’t connect with { $count ->
+    [one] it.
+   *[other] them.
+ }
+    .try = allod code, then print a new one
+doctor-certificate-refused = The gateway refused its new certificate, and still uses the old one.
+    .try = read the reason in Allod’s log, correct the files, and reload Allod
+doctor-certificate-ending = The gateway’s certificate has expired, or expires within { $days } days.
+    .try = renew it, and reload Allod
+markets-lost-none = No customer’s messages are known to be lost.
+markets-lost-title = Customers whose messages were lost
+markets-lost-lead = They may have taken their data back without your knowing. Don’t use it until they’re back in touch. They then leave this list.
+markets-check-silent = A market isn’t responding
+markets-check-lost = A market has lost messages
+markets-check-single = Add a second market
+markets-check-codes = Print a new counter code
+markets-check-certificate = Check the gateway’s certificate
 doctor-listen-nearby = Only computers on your own network can reach you, but you can reach others. To connect two homes, you need a market.
 doctor-listen-private = Only computers on your own network can reach you, because all your addresses are private. Customers elsewhere can’t connect or tell you when they take something back.
     .try = allod market add URL; or allod reach router; or forward port { $port } to this computer yourself, then: allod reach address YOUR-NAME

@@ -267,13 +267,9 @@ page-change-goes = { $count ->
 page-source-typed = Entered by you
 page-source-file = From { $file }
 page-saved = Saved.
-page-saved-have = { $count ->
+page-saved-have = { told-word-delivered }. { $count ->
         [one] { $peers } has the new version.
        *[other] { $peers } have the new version.
-    }
-page-saved-wait = { $count ->
-        [one] { $peers } will get it if it can be reached again, so leave Allod running.
-       *[other] { $peers } will get it if they can be reached again, so leave Allod running.
     }
 page-not-kept = { $thing }: not saved
 page-write-integer = Enter a whole number, like 12.
@@ -448,11 +444,12 @@ page-paused-see = Resume them or take them back
 page-company-pending = <b>Not connected yet:</b> it hasn’t confirmed.
 page-resume = Resume lending
 page-untold-title = { $peer } hasn’t been told that it no longer gets { $things }
-page-untold-line = { $peer } has been unreachable { $since }. { $reading ->
+page-untold-line = { $status } { $reading ->
     [until] It can still read its copy { $until }.
     [over] It could read its copy { $until }, and that time has now passed.
    *[open] It can read its copy until it’s been told.
  }
+page-untold-away = { told-keep-open } { $peer } has been unreachable { $since }.
 page-untold-do = Allod will keep trying while it’s running. You can also write to { $peer } and tell it to stop using this. If it has moved, ask it for a new code.
 page-untold-what = What you can do
 page-untold-notice = { $peer } hasn’t been told that you took something back
@@ -470,11 +467,11 @@ page-relocated-new-code = Ask { $peer } directly for a new code.
 page-relocated-do = Yes, this code is from { $peer }
 page-relocated-done = { $peer } has proved its identity at its new address.
 page-doubt-paused = { $peer } says it restored its data from a backup. In case that backup was stolen, it won’t get anything from you until { $at }. Before you say yes, ask { $peer } whether it really did this.
-page-doubt-backup-waits = A computer says it’s { $peer }, restored from a backup that last heard from you on { $at }. It won’t get anything unless you say yes. Before you do, ask { $peer } whether it really did this.
+page-doubt-backup-waits = A computer says it’s { $peer }, restored from a backup that last heard from you on { $at }. It gets nothing unless you say yes, or { $peer }’s verified website confirms it. Before you say yes, ask { $peer } whether it really did this.
 page-doubt-rival = On { $at }, a second computer claimed to be { $peer }, but didn’t replace it. Someone may have a copy of its data. Check with { $peer }. If a copy was stolen, disconnect and then connect again.
 page-doubt-rival-let-in = On { $at }, two computers claimed to be { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days. Check with { $peer }.
 page-doubt-contested = Two computers claim to be { $peer }. Nothing more is being shared with either of them. Disconnect, then connect again to the real { $peer }.
-page-doubt-we-are-older = Your data here is older than the version { $peer } knows. { $peer } may still be able to read what you lent from the newer version, even if it isn’t listed here. Use the newer version if you have it. Otherwise, disconnect and then connect again.
+page-doubt-we-are-older = Your data here is older than the version { $peer } knows. { $peer } may still be able to read what you lent from the newer version, even if it isn’t listed here. Use the newer version if you have it. Otherwise, take everything back, or disconnect and connect again.
 page-doubt-we-are-replaced = { $peer } says another device has taken your place using a copy of your data. Nothing more is being shared with { $peer }. Let { $peer } know. Disconnect on both sides, then connect again.
 page-doubt-we-are-contested = { $peer } has seen two devices claiming to be you, and has stopped sharing with both. Stop Allod on your old device. Disconnect, then connect again.
 page-doubt-we-have-a-rival = On { $at }, { $peer } saw a second device claiming to be you. That device has a copy of your data. If it’s yours, stop Allod on the one you no longer use. If not, disconnect and then connect again.
@@ -573,11 +570,13 @@ page-taken-title = You took back { $things }
 page-taken-title-all = Taken back
 page-taken-you = You took it back
 page-taken-you-at = { $at }. It won’t get anything new.
-page-taken-heard = { $peer } has been told
+page-taken-heard = { told-word-delivered } to { $peer }
 page-taken-unheard = { $peer } hasn’t been told yet
-page-taken-away = { $peer } can’t be reached right now. It will be told if it can be reached again.
 page-taken-waiting = Waiting for { $peer } to say it has removed its copy
-page-taken-dropped = { $peer } says it has removed its copy
+page-taken-dropped = { told-word-confirmed }: { $peer } says it has removed its copy
+page-taken-unlisted = This copy of your data can’t show whether { $peer } has removed what another copy lent
+page-take-back-unlisted = This also ends the loans that another copy of your data has made, which aren’t listed here.
+page-take-back-all-title = Take back everything from { $peer }?
 page-taken-until = This usually takes a few minutes. If it doesn’t respond, it may be able to read its copy until { $day }.
 
 page-ask-title-plain = { $peer } asks for details
@@ -615,7 +614,6 @@ page-ask-nothing-ticked = You didn’t tick anything, so nothing was lent. Tick 
 page-ask-blank = Fill in { $things }, or untick it. Nothing has been lent yet.
 page-ask-check-date = Check the date before you lend it.
 page-lent-done = You’ve lent { $things } to { $peer } { $until }.
-page-lent-waits = It will get this as soon as it can be reached.
 page-lent-take-back = Take something back
 page-no-learns = Nothing will be lent. { $peer } will be told that you said no.
 page-no-why = Do you want to say why?

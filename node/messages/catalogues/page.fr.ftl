@@ -266,13 +266,9 @@ page-change-goes = { $count ->
 page-source-typed = Saisi par vous
 page-source-file = Source : { $file }
 page-saved = Enregistré.
-page-saved-have = { $count ->
+page-saved-have = { told-word-delivered }. { $count ->
         [one] { $peers } a la nouvelle version.
        *[other] { $peers } ont la nouvelle version.
-    }
-page-saved-wait = { $count ->
-        [one] { $peers } la recevra si la liaison reprend : laissez tourner Allod.
-       *[other] { $peers } la recevront si la liaison reprend : laissez tourner Allod.
     }
 page-not-kept = { $thing } : non enregistré
 page-write-integer = Saisissez un nombre entier, comme 12.
@@ -447,11 +443,12 @@ page-paused-see = Prêter de nouveau ou reprendre
 page-company-pending = <b>Pas encore reliée :</b> elle n’a pas confirmé.
 page-resume = Prêter de nouveau
 page-untold-title = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }
-page-untold-line = { $peer } est injoignable { $since }. { $reading ->
+page-untold-line = { $status } { $reading ->
     [until] Sa copie reste lisible { $until }.
     [over] Sa copie était lisible { $until }, et ce délai est passé.
    *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
  }
+page-untold-away = { told-keep-open } { $peer } est injoignable { $since }.
 page-untold-do = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire à { $peer } de ne plus s’en servir. Si elle a déménagé, demandez-lui un nouveau code.
 page-untold-what = Ce que vous pouvez faire
 page-untold-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
@@ -469,11 +466,11 @@ page-relocated-new-code = Demandez un nouveau code directement à { $peer }.
 page-relocated-do = Oui, { $peer } m’a donné ce code
 page-relocated-done = { $peer } a prouvé son identité à sa nouvelle adresse.
 page-doubt-paused = { $peer } dit avoir restauré ses données à partir d’une sauvegarde. Au cas où cette sauvegarde aurait été volée, vos prêts sont en pause jusqu’au { $at }. Avant de dire oui, demandez confirmation à { $peer }.
-page-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une sauvegarde dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord. Avant de dire oui, demandez confirmation à { $peer }.
+page-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une sauvegarde dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord, ou celui du site vérifié de { $peer }. Avant de dire oui, demandez confirmation à { $peer }.
 page-doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans prendre sa place. Quelqu’un a peut-être une copie de ses données. Demandez à { $peer }. Si une copie a été volée, mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une sauvegarde restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours. Demandez à { $peer }.
 page-doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre. Mettez fin à la relation, puis reliez-vous de nouveau directement à { $peer }.
-page-doubt-we-are-older = Vos données ici sont plus anciennes que la version que connaît { $peer }. { $peer } lit peut-être encore ce que vous avez prêté depuis la version plus récente, même si cela ne figure pas ici. Utilisez la version plus récente si vous l’avez. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
+page-doubt-we-are-older = Vos données ici sont plus anciennes que la version que connaît { $peer }. { $peer } lit peut-être encore ce que vous avez prêté depuis la version plus récente, même si cela ne figure pas ici. Utilisez la version plus récente si vous l’avez. Sinon, reprenez tout, ou mettez fin à la relation puis reliez-vous de nouveau.
 page-doubt-we-are-replaced = { $peer } dit qu’un autre appareil a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }. Prévenez { $peer }. Mettez fin à la relation des deux côtés, puis reliez-vous de nouveau.
 page-doubt-we-are-contested = { $peer } a détecté deux appareils qui disent être vous, et ne partage plus rien avec eux. Arrêtez Allod sur votre ancien appareil. Mettez fin à la relation, puis reliez-vous de nouveau.
 page-doubt-we-have-a-rival = Le { $at }, { $peer } a détecté un deuxième appareil qui disait être vous. Cet appareil a une copie de vos données. S’il est à vous, arrêtez Allod sur celui qui ne sert plus. Sinon, mettez fin à la relation, puis reliez-vous de nouveau.
@@ -568,11 +565,13 @@ page-taken-title = Vous avez repris { $things }
 page-taken-title-all = C’est repris
 page-taken-you = Vous l’avez repris
 page-taken-you-at = { $at }. Elle ne reçoit plus rien de nouveau.
-page-taken-heard = { $peer } le sait
+page-taken-heard = { told-word-delivered } à { $peer }
 page-taken-unheard = { $peer } ne le sait pas encore
-page-taken-away = { $peer } est injoignable pour l’instant. Elle l’apprendra si la liaison reprend.
 page-taken-waiting = { $peer } n’a pas encore dit avoir supprimé sa copie
-page-taken-dropped = { $peer } dit avoir supprimé sa copie
+page-taken-dropped = { told-word-confirmed } : { $peer } dit avoir supprimé sa copie
+page-taken-unlisted = Cette copie de vos données ne peut pas savoir si { $peer } détient encore ce qu’une autre copie a prêté
+page-take-back-unlisted = Cela met aussi fin aux prêts faits depuis une autre copie de vos données, qui ne figurent pas ici.
+page-take-back-all-title = Tout reprendre à { $peer } ?
 page-taken-until = D’habitude en quelques minutes. Si elle ne répond pas, elle peut lire sa copie jusqu’au { $day }.
 
 page-ask-title-plain = { $peer } vous demande des informations
@@ -610,7 +609,6 @@ page-ask-nothing-ticked = Rien n’était coché : rien n’est prêté. Cochez 
 page-ask-blank = Saisissez { $things } ou décochez la case. Rien n’a encore été prêté.
 page-ask-check-date = Vérifiez la date avant de la prêter.
 page-lent-done = Vous avez prêté { $things } à { $peer } { $until }.
-page-lent-waits = Elle le reçoit dès qu’on peut la joindre.
 page-lent-take-back = Reprendre quelque chose
 page-no-learns = Tout reste chez vous. { $peer } apprend que vous avez dit non.
 page-no-why = Voulez-vous dire pourquoi ?

@@ -2,7 +2,7 @@
 
 doubt-paused = { $peer } says it restored its data from a backup. In case the backup was stolen, it won’t get anything from you until { $at }.
     .try = wait, or ask { $peer } whether it did this, then: allod resume { $peer }
-doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It won’t get anything unless you say yes.
+doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It gets nothing unless you say yes, or { $peer }’s verified website confirms it.
     .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
 doubt-rival-let-in = On { $at } two computers said they were { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days.
     .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }
@@ -11,7 +11,7 @@ doubt-rival = On { $at } a second computer said it was { $peer }, but didn’t t
 doubt-contested = Two computers say they are { $peer }. Sharing with both has stopped.
     .try = allod forget { $peer }, then connect again; if nothing was stolen, { $peer } can restore again and ask for your approval
 doubt-we-are-older = Your data here is older than the version { $peer } last saw. { $peer } may still be able to read what you lent from the newer version, even if it isn’t listed here.
-    .try = use the newer version of your data, if you have it; otherwise allod forget { $peer }, which ends its access once { $peer } can be reached
+    .try = use the newer version of your data, if you have it; otherwise allod take-back { $peer }, which ends those loans too
 doubt-we-are-replaced = { $peer } says another computer has taken your place using a copy of your data. Sharing with { $peer } has stopped.
     .try = tell { $peer } to end the connection, type allod forget { $peer }, then connect again
 doubt-we-are-contested = { $peer } has heard from two computers claiming to be you, and has stopped sharing with both.
@@ -30,9 +30,16 @@ contested = Sharing with { $peer } has stopped because its data or yours is in u
     .try = allod peers show { $peer }
 no-backup-waits = No restored backup from { $peer } is waiting for your approval.
     .try = allod peers show { $peer }
-told-paused = { $peer } will get this later. It says it restored its data from a backup, so your loans to it are paused.
+told-paused = { told-word-queued }. { $peer } says it restored its data from a backup, and gets this after the pause.
     .try = allod peers show { $peer }
 told-contested = { $peer } won’t get this because its data or yours is in use on two computers.
+    .try = allod peers show { $peer }
+told-paused-there = { told-word-queued }. { $peer } will accept this once it has confirmed your restore, or after its pause.
+    .try = allod peers show { $peer }
+told-market = { told-keep-open } { $has-market ->
+    [yes] You reach { $peer } through { $market }, which isn’t working.
+   *[no] The market through which you reach { $peer } isn’t working.
+ }
     .try = allod peers show { $peer }
 peer-state-paused = paused: it restored a backup
 peer-state-contested = stopped: two computers using one name
@@ -118,12 +125,13 @@ peer-column-next-visit = Next contact by
 peer-state-offline = offline
 peer-state-unreached = not reached
 peer-state-unanswered = hasn’t responded
-peer-untold = { $peer } hasn’t been told that it no longer gets { $things }, because Allod hasn’t reached it since { $since }. { $reading ->
+peer-untold = { $peer } hasn’t been told that it no longer gets { $things }. { $status } { $reading ->
     [until] It can still read its copy until { $until } at the latest.
     [over] Its access to its copy ended on { $until }.
    *[open] It can read its copy until it hears about this.
  }
     .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
+peer-untold-away = { told-word-queued }: Allod hasn’t reached it since { $since }.
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
 peer-state-older = stopped: your data is an older version
@@ -207,9 +215,8 @@ page-take-back-nothing-new-person = They won’t get anything new from now on.
 page-take-back-drop-person = They must delete their copy and tell you. You’ll see when they say they have.
 page-may-remember-person = They may remember what they’ve already read.
 page-taken-you-at-person = { $at }. They won’t get anything new.
-page-taken-away-person = { $peer } can’t be reached right now. They’ll be told if they can be reached again.
 page-taken-waiting-person = Waiting for { $peer } to say they’ve removed their copy
-page-taken-dropped-person = { $peer } says they’ve removed their copy
+page-taken-dropped-person = { told-word-confirmed }: { $peer } says they’ve removed their copy
 page-taken-until-person = This usually takes a few minutes. If they don’t respond, they may be able to read their copy until { $day }.
 page-ask-purpose-person = They want this { $purpose }.
 page-ask-words-person = You compared the six words with them on { $day }.
@@ -217,7 +224,6 @@ page-ask-stays-needed-person = <b>Stays with you.</b> { $peer } says they need t
 page-ask-once-person = They get this once, as it is now.
 page-ask-reference-person = They don’t keep a copy. Each time they look, it’s fetched from this computer.
 page-ask-may-remember-person = You can take it back at any time, but { $peer } may remember what they’ve already read.
-page-lent-waits-person = They’ll get this as soon as they can be reached.
 page-end-takes-person = You’ll take back what { $peer } has. They must delete their copies of what you lent.
 
 ## A company's feed and systems

@@ -2,7 +2,7 @@
 
 doubt-paused = { $peer } dit avoir restauré ses données à partir d’une sauvegarde. Au cas où cette sauvegarde aurait été volée, vos prêts sont en pause jusqu’au { $at }.
     .try = attendez, ou posez la question à { $peer }, puis : allod resume { $peer }
-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une sauvegarde dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord.
+doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une sauvegarde dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord, ou celui du site vérifié de { $peer }.
     .try = posez la question à { $peer }, puis : allod resume { $peer } --backup
 doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une sauvegarde restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours.
     .try = demandez à { $peer } ; si une copie de ses données a été volée : allod forget { $peer }
@@ -11,7 +11,7 @@ doubt-rival = Le { $at }, un deuxième ordinateur a dit être { $peer }, sans pr
 doubt-contested = Deux ordinateurs disent être { $peer }. Plus rien n’est partagé, ni avec l’un ni avec l’autre.
     .try = allod forget { $peer }, puis reliez-vous de nouveau ; si rien n’a été volé, { $peer } peut refaire une restauration et demander votre accord
 doubt-we-are-older = Vos données ici sont plus anciennes que la version vue par { $peer }. { $peer } lit peut-être encore ce que vous avez prêté depuis la version plus récente, même si cela ne figure pas ici.
-    .try = utilisez la version plus récente de vos données, si vous l’avez ; sinon allod forget { $peer }, qui met fin à la lecture dès le prochain contact avec { $peer }
+    .try = utilisez la version plus récente de vos données, si vous l’avez ; sinon allod take-back { $peer }, qui met aussi fin à ces prêts
 doubt-we-are-replaced = { $peer } dit qu’un autre ordinateur a pris votre place avec une copie de vos données. Plus rien n’est partagé avec { $peer }.
     .try = demandez à { $peer } de mettre fin à la relation, tapez allod forget { $peer }, puis reliez-vous de nouveau
 doubt-we-are-contested = { $peer } a rencontré deux ordinateurs qui disent être vous, et ne partage plus rien avec eux.
@@ -30,9 +30,16 @@ contested = Plus rien n’est partagé avec { $peer } : ses données ou les vôt
     .try = allod peers show { $peer }
 no-backup-waits = Aucune sauvegarde restaurée par { $peer } n’attend votre accord.
     .try = allod peers show { $peer }
-told-paused = { $peer } dit avoir restauré une sauvegarde : vos prêts sont en pause, et ceci lui parviendra plus tard.
+told-paused = { told-word-queued }. { $peer } dit avoir restauré une sauvegarde, et le recevra à la fin de la pause.
     .try = allod peers show { $peer }
 told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
+    .try = allod peers show { $peer }
+told-paused-there = { told-word-queued }. { $peer } le recevra après avoir confirmé votre restauration, ou à la fin de sa pause.
+    .try = allod peers show { $peer }
+told-market = { told-keep-open } { $has-market ->
+    [yes] Vous joignez { $peer } par { $market }, qui ne fonctionne pas.
+   *[no] Le marché par lequel vous joignez { $peer } ne fonctionne pas.
+ }
     .try = allod peers show { $peer }
 peer-state-paused = en pause : une sauvegarde a été restaurée
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
@@ -118,12 +125,13 @@ peer-column-next-visit = Prochain contact d’ici le
 peer-state-offline = hors ligne
 peer-state-unreached = injoignable
 peer-state-unanswered = n’a pas répondu
-peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things } : aucun contact depuis le { $since }. { $reading ->
+peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }. { $status } { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $until } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $until }.
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
     .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
+peer-untold-away = { told-word-queued } : aucun contact depuis le { $since }.
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
 peer-state-older = arrêté : vos données sont une version plus ancienne
@@ -207,9 +215,8 @@ page-take-back-nothing-new-person = Dès maintenant, cette personne ne reçoit p
 page-take-back-drop-person = Cette personne doit supprimer sa copie et le dire. Vous verrez quand elle l’aura déclaré.
 page-may-remember-person = Cette personne peut se souvenir de ce qu’elle a déjà lu.
 page-taken-you-at-person = { $at }. Cette personne ne reçoit plus rien de nouveau.
-page-taken-away-person = { $peer } est injoignable pour l’instant, et l’apprendra si la liaison reprend.
 page-taken-waiting-person = { $peer } n’a pas encore dit avoir supprimé sa copie
-page-taken-dropped-person = { $peer } dit avoir supprimé sa copie
+page-taken-dropped-person = { told-word-confirmed } : { $peer } dit avoir supprimé sa copie
 page-taken-until-person = D’habitude en quelques minutes. Sans réponse, sa copie reste lisible jusqu’au { $day }.
 page-ask-purpose-person = Cette personne demande cela { $purpose }.
 page-ask-words-person = Vous avez comparé les six mots ensemble le { $day }.
@@ -217,7 +224,6 @@ page-ask-stays-needed-person = <b>Reste chez vous.</b> { $peer } dit en avoir be
 page-ask-once-person = Cette personne le reçoit une fois, tel que c’est maintenant.
 page-ask-reference-person = Cette personne n’en garde pas de copie : à chaque lecture, elle demande à cet ordinateur.
 page-ask-may-remember-person = Vous pouvez tout reprendre à tout moment, mais { $peer } peut se souvenir de ce qui a été lu.
-page-lent-waits-person = Cette personne le reçoit dès qu’on peut la joindre.
 page-end-takes-person = Vous reprenez ce qui est prêté à { $peer }. Cette personne doit supprimer ses copies de ce que vous avez prêté.
 
 ## A company's feed and systems

@@ -6,6 +6,8 @@ node-markets-code-not-for-phones = This code doesn’t work on a phone, because 
     .try = Allod on a computer
 node-company-on-phone = This is a company’s backup. It can only be restored on a computer.
     .try = allod restore FILE
+node-passphrase-on-phone = A passphrase can’t protect the data that a browser stores, so you can’t set one on a phone.
+    .try = your phone’s screen lock
 
 ## The page.
 
@@ -19,13 +21,15 @@ phone-not-lasting = <b>Your browser may clear Allod’s data.</b> You couldn’t
 phone-no-backup = If you lose this phone or your browser clears its data, you’ll need a backup to take your loans back.
 phone-back-up = Back up
 phone-open-by = <b>Open Allod again by { $day }.</b> After that, companies can’t read what you keep up to date for them until you next open it.
-phone-taken-unsent = Allod can only send this while it’s open and online, and { $peer } may need to be online at the same time. Open Allod again until it has been told.
-phone-words-why = You’ll need them to open a backup, or if you forget a passphrase. They don’t contain any of your data.
+phone-words-why = You’ll need them to open a backup. They don’t contain any of your data.
 phone-words-show = Show them
 phone-check = Check your history with each company
 phone-checked = Your history with each company is intact
 phone-lock-what = Allod asks for your passphrase each time it starts, and after 30 minutes without use.
-phone-restored-open = Allod has no passphrase on this phone. You can set one in Settings.
+phone-passphrase-what = It locks the app’s screens, but not the data that your browser stores. Only your phone’s screen lock protects that.
+phone-passphrase-remove = Remove the passphrase
+phone-passphrase-removed = Your passphrase has been removed.
+phone-restored-open = On a phone, Allod has no passphrase. Keep your screen lock on.
 phone-own-code = To show a code, this phone needs a market of its own.
 markets-reach-phone = A phone always needs a market. Each company’s code names one, so you only need your own to show a code.
 

@@ -6,6 +6,8 @@ node-markets-code-not-for-phones = Ce code ne fonctionne pas sur un téléphone,
     .try = Allod sur un ordinateur
 node-company-on-phone = C’est la sauvegarde d’une entreprise. Elle ne peut être restaurée que sur un ordinateur.
     .try = allod restore FICHIER
+node-passphrase-on-phone = Une phrase de passe ne protège pas les données que garde un navigateur. Vous ne pouvez donc pas en choisir sur un téléphone.
+    .try = le verrouillage de votre téléphone
 
 ## La page.
 
@@ -19,13 +21,15 @@ phone-not-lasting = <b>Votre navigateur peut vider les données d’Allod.</b> V
 phone-no-backup = Si vous perdez ce téléphone ou si votre navigateur vide ses données, il vous faudra une sauvegarde pour reprendre vos prêts.
 phone-back-up = Sauvegarder
 phone-open-by = <b>Rouvrez Allod d’ici le { $day }.</b> Ensuite, les entreprises ne pourront plus lire ce que vous tenez à jour pour elles avant votre prochaine visite.
-phone-taken-unsent = Allod ne peut l’envoyer que s’il est ouvert et connecté à internet, et { $peer } devra peut-être l’être au même moment. Rouvrez Allod jusqu’à ce que ce soit transmis.
-phone-words-why = Il vous les faudra pour ouvrir une sauvegarde, ou si vous oubliez une phrase de passe. Ils ne contiennent aucune de vos données.
+phone-words-why = Il vous les faudra pour ouvrir une sauvegarde. Ils ne contiennent aucune de vos données.
 phone-words-show = Les afficher
 phone-check = Vérifier votre historique avec chaque entreprise
 phone-checked = Votre historique avec chaque entreprise est intact
 phone-lock-what = Allod demande votre phrase de passe à chaque démarrage, et après 30 minutes sans utilisation.
-phone-restored-open = Allod n’a pas de phrase de passe sur ce téléphone. Vous pouvez en choisir une dans Réglages.
+phone-passphrase-what = Elle verrouille les écrans de l’application, pas les données que garde votre navigateur. Seul le verrouillage du téléphone les protège.
+phone-passphrase-remove = Retirer la phrase de passe
+phone-passphrase-removed = Votre phrase de passe a été retirée.
+phone-restored-open = Sur un téléphone, Allod n’a pas de phrase de passe. Gardez le verrouillage de l’écran activé.
 phone-own-code = Pour afficher un code, ce téléphone a besoin de son propre marché.
 markets-reach-phone = Un téléphone a toujours besoin d’un marché. Le code de chaque entreprise en nomme un : il ne vous faut le vôtre que pour afficher un code.
 

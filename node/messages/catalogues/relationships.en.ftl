@@ -5,6 +5,8 @@ resume-done = { $count } { $count ->
     [one] loan is
    *[other] loans are
  } active again.
+resume-still-paused = { $peer } has restored a backup too, and gets nothing until its pause ends.
+    .try = if { $peer } tells you that it did this: allod resume { $peer }
 forget-ask = Disconnect from { $peer } and end all loans between you?
 forget-told = { $peer } has been told.
 forget-readable = Until { $peer } has been told, it can read its copy of what you lent{ $has-until ->

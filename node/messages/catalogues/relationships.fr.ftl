@@ -5,6 +5,8 @@ resume-done = { $count } { $count ->
     [one] prêt est relancé
    *[other] prêts sont relancés
  }.
+resume-still-paused = { $peer } a aussi restauré une sauvegarde, et ne reçoit rien avant la fin de sa pause.
+    .try = si { $peer } vous le confirme : allod resume { $peer }
 forget-ask = Mettre fin à votre relation avec { $peer }, et à tous les prêts entre vous ?
 forget-told = { $peer } est au courant.
 forget-readable = Tant que le message n’est pas parvenu à { $peer }, sa copie de ce que vous prêtiez reste lisible{ $has-until ->

@@ -30,7 +30,6 @@ rights-withdrawn = You withdrew your request to { $peer }.
 rights-extended = You now have until { $day } to reply to { $peer }.
 rights-answered = You replied to { $peer }.
 rights-delivered = { $peer } has received it.
-rights-queued = { $peer } hasn’t received it yet. Allod will keep trying.
 rights-stuck = This can’t reach { $peer } until your connection is repaired.
     .try = allod doctor
 rights-none = There are no requests.

@@ -30,7 +30,6 @@ rights-withdrawn = Vous avez retiré votre demande à { $peer }.
 rights-extended = Vous avez maintenant jusqu’au { $day } pour répondre à { $peer }.
 rights-answered = Vous avez répondu à { $peer }.
 rights-delivered = { $peer } a bien reçu votre message.
-rights-queued = { $peer } n’a pas encore reçu votre message. Allod continue d’essayer.
 rights-stuck = Rien ne parviendra à { $peer } tant que votre relation n’est pas rétablie.
     .try = allod doctor
 rights-none = Il n’y a aucune demande.

@@ -95,6 +95,12 @@ store-restored-lost = Customers who are no longer in the database must connect a
 store-restored-systems = The feed restarts and the mirror is refilled. Keys, systems and counter codes are back to how they were, so you’ll need to repeat any removals: allod keys
 store-restored-others = Other shards were rolled back with the same database: { $shards }. Before you start them, repeat this command in one home for each.
 store-restored-next = Next: allod run --standby
+store-secret-replaced = The old secret no longer opens the database. It still opens older backups of it, so delete those when you can.
+store-secret-next = On every machine, copy { $new } over the old secret file ({ $old } here). Then start each Allod again.
+node-database-same-secret = That file contains the secret that the database already uses.
+    .try = a new file with at least 32 random bytes
+node-database-in-use = An Allod is still using the database, so the secret wasn’t changed.
+    .try = allod stop in every home, standbys first
 store-backup = It only contains shard { $shard } and its customers. Restoring it creates an ordinary home without a database, which must never run at the same time as this shard.
 
 ## Doctor.
@@ -149,3 +155,5 @@ help-store-join-secret-file = The secret file that was used to move the store
 help-store-join-shard = The number of a shard, or "new" to add one
 help-store-restored = Accepts that the database was rolled back; this shard’s customers are paused for 72 hours
 help-store-restored-yes = Declare a rollback even though no home has detected one
+help-store-secret = Replaces the secret that protects the database; stop every Allod first
+help-store-secret-new-file = A file with at least 32 new random bytes

@@ -95,6 +95,12 @@ store-restored-lost = Les clients que la base ne connaît plus doivent se relier
 store-restored-systems = Le flux reprend au début, et le miroir est rempli de nouveau. Les clés, les systèmes et les codes de comptoir sont ceux de l’époque ; retirez de nouveau ce que vous aviez retiré : allod keys
 store-restored-others = D’autres partitions sont revenues en arrière avec la même base : { $shards }. Avant de les démarrer, relancez cette commande dans un dossier de chacune.
 store-restored-next = Ensuite : allod run --standby
+store-secret-replaced = L’ancien secret n’ouvre plus la base. Il en ouvre encore les sauvegardes antérieures : supprimez-les dès que possible.
+store-secret-next = Sur chaque machine, copiez { $new } à la place de l’ancien fichier du secret (ici, { $old }). Redémarrez ensuite chaque Allod.
+node-database-same-secret = Ce fichier contient le secret que la base utilise déjà.
+    .try = un nouveau fichier d’au moins 32 octets aléatoires
+node-database-in-use = Un Allod utilise encore la base : le secret n’a pas été changé.
+    .try = allod stop dans chaque dossier, en commençant par les relais
 store-backup = Elle ne contient que la partition { $shard }, avec ses propres clients. Sa restauration donne un dossier ordinaire, sans base, qui ne doit jamais tourner en même temps que cette partition.
 
 ## Doctor.
@@ -149,3 +155,5 @@ help-store-join-secret-file = Le fichier du secret utilisé lors du transfert
 help-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une
 help-store-restored = Accepte que la base soit revenue en arrière ; les clients de cette partition font une pause de 72 heures
 help-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
+help-store-secret = Remplace le secret qui protège la base ; arrêtez d’abord chaque Allod
+help-store-secret-new-file = Un fichier d’au moins 32 nouveaux octets aléatoires

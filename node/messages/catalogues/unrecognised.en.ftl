@@ -20,6 +20,6 @@ unrecognised-revoked = { $peer } hasn’t been told, and may have lost its conne
     .try = write to it as well; to learn more: allod peers show { $peer }
 unrecognised-check = { $peer } may have lost its connection with you.
     .try = allod peers show { $peer }
-told-unrecognised = { $peer } hasn’t received this, and may have lost its connection with you. Allod will keep trying.
+told-unrecognised = { told-word-queued }. { $peer } may have lost its connection with you. Allod will keep trying.
     .try = allod peers show { $peer }
 peer-state-unrecognised = doesn’t recognise you

@@ -20,6 +20,6 @@ unrecognised-revoked = { $peer } ne le sait pas, et a peut-être perdu sa relati
     .try = écrivez-lui aussi ; pour en savoir plus : allod peers show { $peer }
 unrecognised-check = { $peer } a peut-être perdu sa relation avec vous.
     .try = allod peers show { $peer }
-told-unrecognised = { $peer } n’a pas reçu ceci, et a peut-être perdu sa relation avec vous. Allod continue d’essayer.
+told-unrecognised = { told-word-queued }. { $peer } a peut-être perdu sa relation avec vous. Allod continue d’essayer.
     .try = allod peers show { $peer }
 peer-state-unrecognised = ne vous reconnaît pas

@@ -25,11 +25,13 @@ mod message;
 
 pub mod answers;
 pub mod assistants;
+pub mod audit;
 pub mod bills;
 pub mod buying;
 pub mod corrections;
 mod currency;
 pub mod customers;
+pub mod delivery;
 pub mod doctor;
 mod elision;
 pub mod failure;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{GrantJson, MarketJson, PeerJson};
+use allod_api::{CodeJson, GrantJson, MarketJson, PeerJson};
 use allod_protocol::{model::market::MarketUrl, step::command::GrantState};
 
 /// The markets that serve single connections because an invitation named them, each with those peers' names.
@@ -21,10 +21,22 @@ pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
     ours.iter().any(|own| own.market == market && !own.sells.is_empty())
 }
 
-/// The names of the peers with whom we share this market and no other.
-pub fn only_at(peers: &[PeerJson], market: &str) -> Vec<String> {
-    let alone = peers.iter().filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
-    alone.map(|peer| peer.peer.clone()).collect()
+/// The names of the peers with whom we shared only this market `before` it was removed, and share none `after`.
+pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
+    let still_read = BTreeSet::from_iter(still_read(after, market));
+    let alone = before.iter().filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
+    alone.map(|peer| peer.peer.clone()).filter(|name| !still_read.contains(name)).collect()
+}
+
+/// The names of the peers whose box at a removed market stays, because their loans run.
+pub fn still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
+    let there = peers.iter().filter(|peer| peer.markets.iter().any(|shared| shared == market));
+    there.map(|peer| peer.peer.clone()).collect()
+}
+
+/// The counter codes that name this market and no other of ours.
+pub fn codes_only_at<'c>(codes: &'c [CodeJson], market: &str) -> Vec<&'c CodeJson> {
+    codes.iter().filter(|code| matches!(code.markets.as_slice(), [only] if only == market)).collect()
 }
 
 /// Those of `names` who hold something of ours, or have not heard that it was taken back.

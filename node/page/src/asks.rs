@@ -1,6 +1,7 @@
 //! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text};
+use allod_messages::delivery::Progress;
 use allod_messages::things::{
     Thing, filled_in_at, gather, is_column, is_only_for, parts, purpose, selector_label, selectors_of, text_field,
 };
@@ -296,17 +297,19 @@ async fn ask_again(mut context: PageContext, id: String, sent: &FormData, why: M
 /// Leads to the company's page, which shows what it has, and says what was just lent.
 async fn lent(context: PageContext, id: &str) -> PageResult {
     let ask = context.call(ShowAsk::new(id)).await?.ask;
-    let (mut selectors, mut until, mut has_it) = (Vec::new(), None, true);
+    let mut grants = Vec::new();
     for grant in ask.answers_grant.iter().chain(&ask.grant) {
-        let grant = context.call(ShowGrant::new(grant)).await?.grant;
-        until = time(&grant.until);
-        has_it &= grant.last_delivery.is_some();
-        selectors.extend(grant.selectors);
+        grants.push(context.call(ShowGrant::new(grant).brief(true)).await?.grant);
     }
+    let until = grants.last().and_then(|grant| time(&grant.until));
+    let selectors = Vec::from_iter(grants.iter().flat_map(|grant| grant.selectors.clone()));
+
+    // A person's next screen shows the status as it is then.
+    let undelivered = if context.is_company() { Progress::of_loans(&grants) } else { None };
     let (peer, things) = (&ask.peer, marked(mention_own(&selectors)));
     let said = html! {
         (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
-        @if !has_it { " " (say("page-lent-waits")) }
+        @if let Some(progress) = undelivered { " " (progress.of_change(peer)) }
     };
     Ok(context.tell(company_path(peer), said))
 }

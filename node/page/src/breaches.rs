@@ -1,6 +1,6 @@
 //! The screen for a breach notice, and the form that asks a company about an unusual month.
 
-use allod_api::{BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UsedJson};
+use allod_api::{BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UseTotalsJson};
 use allod_client::ClientError;
 use allod_messages::things::purpose;
 use allod_protocol::step::command::GrantState;
@@ -96,11 +96,11 @@ async fn done(context: PageContext, id: String) -> PageResult {
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
-pub fn why_form(context: &PageContext, peer: &str, used: &[UsedJson]) -> Markup {
-    let last = used.iter().rev().find_map(|report| Some((report, report.unusual.as_ref()?)));
-    let Some((report, unusual)) = last else { return html! {} };
+pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Markup {
+    let last = totals.months.iter().rev().find_map(|one| Some((&one.month, one.unusual.as_ref()?)));
+    let Some((month, unusual)) = last else { return html! {} };
     // Months are counted in UTC, and the middle of one has the same name everywhere.
-    let middle = format!("{:.7}-15T12:00:00Z", report.at.to_string());
+    let middle = format!("{month}-15T12:00:00Z");
     let month = time(&middle).map(|at| locale().month(at)).unwrap_or_default();
     let question = msg!("watching-question", month, count = unusual.count, usual = unusual.usual);
     let fields = html! {

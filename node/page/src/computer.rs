@@ -4,6 +4,7 @@ mod answers;
 mod assistants;
 mod bills;
 mod buying;
+mod checks;
 mod codes;
 mod collect;
 mod companies;
@@ -71,6 +72,7 @@ impl Features for Computer {
             assistants::routes,
             bills::routes,
             buying::routes,
+            checks::routes,
             codes::routes,
             collect::routes,
             companies::routes,

@@ -2,13 +2,16 @@
 
 use allod_api::{BlockDevice, DeviceDetailJson, DeviceJson, LinkState, ListDevices, RevokeOnDevice, Url};
 use allod_client::ClientError;
-use allod_messages::things::{ME, purpose, selector_label};
+use allod_messages::{
+    delivery,
+    things::{ME, purpose, selector_label},
+};
 use maud::{Markup, Render, html};
 
 pub use crate::pairing::DEVICES as HERE;
 use crate::{
     framework::{
-        Choice, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention,
+        Choice, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention,
         mention_own, nothing_there, parts::*, time,
     },
     pairing::{Aim, code_fields, show_form},
@@ -87,8 +90,15 @@ fn loans(device: &DeviceJson) -> Markup {
     let line = |loan: &allod_api::DeviceLoanJson| {
         let (things, until) = (mention(&loan.selectors), locale().until(time(&loan.until)));
         html! {
-            p { (msg!("devices-page-loan", peer = &loan.peer, things, until)) }
-            @if device.state == LinkState::Linked {
+            @if loan.taken_back {
+                p { (msg!("devices-loan-taken-back", peer = &loan.peer, things = mention_own(&loan.selectors))) }
+            } @else {
+                p { (msg!("devices-page-loan", peer = &loan.peer, things, until)) }
+            }
+            @if let Some(status) = delivery::on_device(loan) { (aside(status)) }
+            @if loan.taken_back {
+                // There is nothing left to ask of the device.
+            } @else if device.state == LinkState::Linked {
                 @if loan.requested {
                     (aside(say_about("devices-request-waits", &device.device)))
                 } @else {
@@ -121,12 +131,24 @@ pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError>
     })
 }
 
+/// Whether a linked device has taken a loan back, and its holder has not heard of that.
+pub async fn is_ending_elsewhere(context: &PageContext) -> Result<bool, PageError> {
+    let devices = own(context).await?;
+    let linked = devices.iter().filter(|device| device.state == LinkState::Linked);
+    Ok(linked.flat_map(|device| &device.loans).any(|loan| loan.taken_back))
+}
+
+/// Whether a linked device has a loan that its holder may still read.
+pub async fn is_lending_elsewhere(context: &PageContext) -> Result<bool, PageError> {
+    Ok(own(context).await?.iter().any(|device| device.state == LinkState::Linked && !device.loans.is_empty()))
+}
+
 /// Names the loans of the same things that other devices have made, which nothing done here ends.
 pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, PageError> {
     let devices = own(context).await?;
     Ok(html! {
         @for device in devices.iter().filter(|device| device.state == LinkState::Linked) {
-            @for loan in device.loans.iter().filter(|loan| !loan.covering(paths).is_empty()) {
+            @for loan in device.loans.iter().filter(|loan| !loan.taken_back && !loan.covering(paths).is_empty()) {
                 @let things = mention_own(&loan.covering(paths));
                 (remark(msg!("devices-also-lent", device = &device.device, things, peer = &loan.peer)))
             }
@@ -170,7 +192,7 @@ async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
         (back(HERE, "devices-page"))
         (headline(say_about("devices-page-block-title", peer)))
         ul.terms { (term_item("devices-page-block-what")) (term_item("devices-blocked-loans")) }
-        @if device.loans.iter().any(|loan| !loan.requested) { (remark("devices-page-block-first")) }
+        @if device.loans.iter().any(|loan| !loan.requested && !loan.taken_back) { (remark("devices-page-block-first")) }
         (context.confirm("/devices/block", &[("device", peer)], "devices-page-block", HERE, "page-not-now"))
     })
 }
@@ -203,7 +225,7 @@ fn adoption(action: String, newer: &[DeviceDetailJson]) -> Markup {
     }
 }
 
-/// Returns a news item for each device that has newer details.
+/// Returns a news item for each device that has newer details, and for each of their revocations that is not delivered.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |DeviceJson { device, newer, .. }: DeviceJson| {
         let values = Vec::from_iter(newer.iter().map(|detail| (&detail.path, &detail.value)));
@@ -213,5 +235,18 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .cause(format!("{values:?}"))
             .done_as("page-today-ignore")
     };
-    Ok(reader.items(ListDevices::new()).await?.into_iter().filter(|one| !one.newer.is_empty()).map(item).collect())
+    let devices = reader.items(ListDevices::new()).await?;
+    let linked = devices.iter().filter(|device| device.state == LinkState::Linked);
+    let mut items = Vec::from_iter(linked.flat_map(endings).take(LINES));
+    items.extend(devices.into_iter().filter(|one| !one.newer.is_empty()).map(item));
+    Ok(items)
+}
+
+fn endings(device: &DeviceJson) -> impl Iterator<Item = Item> {
+    device.loans.iter().filter(|loan| loan.taken_back).map(|loan| {
+        let title = msg!("page-untold-title", peer = &loan.peer, things = mention(&loan.selectors));
+        let status = delivery::on_device(loan).map(say).unwrap_or_default();
+        let line = html! { (say_about("devices-page-lent-from", &device.device)) ". " (status) };
+        Item::new(Rank::Overdue, title, HERE, line).cause(&loan.grant).done_as("page-today-ignore")
+    })
 }

@@ -28,7 +28,6 @@ mod records;
 mod route;
 mod shard_notes;
 pub mod shards;
-pub mod usual;
 pub mod writing;
 
 use std::sync::{

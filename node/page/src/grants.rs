@@ -2,30 +2,30 @@
 
 pub(crate) mod gift;
 
-use allod_api::{
-    FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
+use allod_api::{FieldJson, GrantJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url, UseTotalsJson};
+use allod_messages::{
+    delivery::Progress,
+    things::{gather, selectors_of, text_field},
 };
-use allod_messages::things::{gather, selectors_of, text_field};
 use allod_protocol::step::command::{Delivery, Mode, Purge};
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
     FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company, company_path,
-    concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*, texts, time,
+    concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*, take_back_path, texts, time,
 };
 
 pub fn routes() -> Routes {
     gift::routes().get_post("/take-back", confirm, take_back).get("/taken-back", taken_back)
 }
 
-/// Says what a company downloaded, if it did, and that the file may remain.
-pub fn downloads<'u>(peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
-    let lines =
-        Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
-    let Some(last) = lines.last() else { return Markup::default() };
-    let paths = lines.iter().map(|used| &used.path).sorted().dedup().collect_vec();
-    let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last.to));
+/// Says what a company downloaded, if it did, and that the file may remain. An empty `only` stands for everything.
+pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
+    let wanted = totals.downloads.iter().filter(|one| only.is_empty() || only.contains(&one.path.as_str()));
+    let Some(last) = wanted.clone().map(|one| one.at).max() else { return Markup::default() };
+    let paths = wanted.map(|one| &one.path).collect_vec();
+    let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last));
     html! {
         div.note #downloaded {
             (bold_line(downloaded))
@@ -43,11 +43,14 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     let values = values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
     let (taken, kept) = (gather(&locale(), taken), gather(&locale(), kept));
-    if taken.is_empty() {
+    let has_unlisted = what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
+    if taken.is_empty() && !has_unlisted {
         return Ok(go(company_path(peer)));
     }
-    let (selectors, used) = (selectors_of(&taken), context.all(ListUses::new().peer(peer)).await?);
-    let title = msg!("page-take-back-title", things = mention_own(&selectors), peer);
+    let selectors = selectors_of(&taken);
+    let totals = context.call(ShowUseTotals::new(peer)).await?;
+    let title = if has_unlisted { "page-take-back-all-title" } else { "page-take-back-title" };
+    let title = msg!(title, things = mention_own(&selectors), peer);
     let mut hidden = vec![("from", peer)];
     hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
     let ends = |is_gift: bool| {
@@ -64,11 +67,12 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         }
         ul.terms {
             (term_item("page-take-back-nothing-new"))
+            @if has_unlisted { (term_item("page-take-back-unlisted")) }
             @if ends(false) { (term_item("page-take-back-drop")) }
             @if ends(true) { (term_item(say_about("page-gift-stays", peer))) }
             (term_item("page-may-remember"))
         }
-        (downloads(peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
+        (downloads(peer, &totals, &selectors))
         (crate::recipients::reached(&context, peer, &context.given(Some(peer)).await?, &selectors))
         (crate::devices::also_lent(&context, &selectors).await?)
         @if !kept.is_empty() {
@@ -80,10 +84,9 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let (peer, what) = (sent.one("from"), sent.all("what"));
-    let answer = context.call(RevokePeer::new(peer).selectors(what)).await?;
+    let answer = context.call_or_back(RevokePeer::new(peer).selectors(what), company_path(peer)).await?;
     let until = answer.lease_until.map(|until| until.to_string());
     let mut url = Url::new("/taken-back").with("from", peer).with_some("until", until.as_deref());
-    url = url.with_some("kept", answer.told.iter().any(|told| told.state == Delivery::Kept).then_some("yes"));
     for revoked in &answer.revoked {
         url = url.with("grant", &revoked.grant).with("at", &revoked.at.to_string());
         url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
@@ -96,27 +99,34 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let mut grants = Vec::new();
     for id in asked.all("grant") {
-        grants.push(context.call(ShowGrant::new(id)).await?.grant);
+        grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
     }
-    let (view, used) = (context.peer(peer).await?, context.all(ListUses::new().peer(peer)).await?);
+    let view = context.peer(peer).await?;
+    let totals = context.call(ShowUseTotals::new(peer)).await?;
     let context = context.about(peer).await;
-    let dropped = grants.iter().all(|grant| grant.purge != Purge::Awaited);
-    let heard = dropped && grants.iter().all(|grant| !grant.is_gift()) || view.queued == 0;
+    let progress = Progress::of_ends(&grants, &view);
+    let heard = progress.delivery >= Delivery::Delivered;
+    let dropped = heard && !grants.is_empty() && grants.iter().all(|grant| grant.purge != Purge::Awaited);
     let at = time(asked.one("at")).map(|at| locale().moment(at)).unwrap_or_default();
     let until = time(asked.one("until")).filter(|_| !dropped).map(|day| say(msg!("page-taken-until", day)));
     let why = unconfirmed(&grants).or(until).unwrap_or_default();
+    let when = if at.is_empty() {
+        html! {}
+    } else {
+        say(msg!("page-taken-you-at", at))
+    };
     let steps = [
-        (true, "page-taken-you", say(msg!("page-taken-you-at", at))),
-        match heard {
-            true => (true, "page-taken-heard", html! {}),
-            false if view.unrecognised.is_some() => {
-                (false, "page-taken-unheard", say_about("unrecognised-taken", peer))
-            }
-            false if asked.has("kept") => (false, "page-markets-taken", say_about("page-markets-taken-how", peer)),
-            false if context.is_phone() => (false, "page-taken-unheard", late(say_about("phone-taken-unsent", peer))),
-            false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),
+        (true, "page-taken-you", when),
+        if heard {
+            (true, "page-taken-heard", html! {})
+        } else if view.unrecognised.is_some() {
+            (false, "page-taken-unheard", say_about("unrecognised-taken", peer))
+        } else {
+            (false, "page-taken-unheard", late(say(progress.of_end(peer, &view.markets))))
         },
-        if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
+        if grants.is_empty() {
+            (false, "page-taken-unlisted", html! {})
+        } else if grants.iter().all(GrantJson::is_gift) {
             (true, "page-gift-stays", html! {})
         } else {
             (dropped, if dropped { "page-taken-dropped" } else { "page-taken-waiting" }, why)
@@ -133,7 +143,12 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
                 }
             }
         }
-        (downloads(peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
+        @if !heard { (crate::markets::offer(&context, &view)) }
+        @if view.may_hold_unlisted && !what.is_empty() && !context.is_company() {
+            p { (say_about("loans-unlisted", peer)) }
+            (link_line(take_back_path(peer, &[]), "page-take-back-all"))
+        }
+        (downloads(peer, &totals, &what))
         (crate::recipients::reached(&context, peer, &grants, &what))
         div.actions {
             a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }

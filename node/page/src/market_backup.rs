@@ -24,6 +24,10 @@ pub fn routes() -> Routes {
 pub fn state(kept: &MarketBackupJson) -> Markup {
     html! {
         p { (msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
+        @for market in &kept.also { (paragraph(msg!("market-backup-also", market))) }
+        @if !kept.shortened.is_empty() {
+            (paragraph(msg!("market-backup-shortened", peers = some_names(kept.shortened.iter().collect_vec()))))
+        }
         @for market in &kept.deleting { (late_line(msg!("market-backup-deleting", market))) }
     }
 }
@@ -34,7 +38,8 @@ async fn choose(context: PageContext) -> PageResult {
     let mut peers = context.items(ListPeers::new()).await?;
     peers.retain(|peer| peer.state != PeerState::Closed);
     let ours = context.items(ListMarkets::new()).await?.into_iter().map(|one| one.market).collect_vec();
-    let known = kept.market.iter().chain(&ours).chain(peers.iter().flat_map(|peer| &peer.markets)).unique();
+    let in_use = kept.market.iter().chain(&kept.also).chain(&ours).collect_vec();
+    let known = in_use.iter().copied().chain(peers.iter().flat_map(|peer| &peer.markets)).unique();
     let known = known.collect_vec();
     let option = |(place, market): (usize, &String)| {
         let users = peers.iter().filter(|peer| !ours.contains(market) && peer.markets.contains(market));
@@ -43,8 +48,8 @@ async fn choose(context: PageContext) -> PageResult {
             (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
             @if !users.is_empty() { " " (msg!("market-backup-named-by", peers = some_names(&users))) }
         };
-        Choice::radio("market", &format!("market{place}"), market)
-            .checked(known.len() == 1)
+        Choice::checkbox("market", &format!("market{place}"), market)
+            .checked(in_use.contains(&market) || in_use.is_empty() && known.len() <= 2)
             .titled(market.render(), hint)
     };
     context.question(Tab::Settings, "market-backup-title").show(html! {
@@ -70,10 +75,12 @@ async fn choose(context: PageContext) -> PageResult {
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
     context.hand_over(Handover::NeedsWords(HERE)).await?;
-    let Some(market) = sent.some("other").or(sent.some("market")) else {
+    let mut chosen = sent.some("other").into_iter().chain(sent.all("market"));
+    let Some(market) = chosen.next() else {
         return Ok(context.tell(HERE, late(say("market-backup-none-chosen"))));
     };
-    let kept = context.call_or_back(SetMarketBackup::new(market), HERE).await?;
+    let also = chosen.map(str::to_owned).collect_vec();
+    let kept = context.call_or_back(SetMarketBackup::new(market).also(also), HERE).await?;
     Ok(context.done("/", msg!("market-backup-restore-how", market = kept.market.as_text())))
 }
 
@@ -85,7 +92,8 @@ async fn stop(context: PageContext) -> PageResult {
 /// Says what becomes of the backup when something is removed.
 pub async fn holding(context: &PageContext) -> Markup {
     let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else { return Markup::default() };
-    let id = if kept.state == MarketBackupState::Restored { "market-backup-holds" } else { "market-backup-replaced" };
+    let is_renewed = !matches!(kept.state.known(), Some(MarketBackupState::Restored | MarketBackupState::Superseded));
+    let id = if is_renewed { "market-backup-replaced" } else { "market-backup-holds" };
     html! { @if let Some(market) = &kept.market { (term_item(msg!(id, market))) } }
 }
 

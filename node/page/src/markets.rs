@@ -1,12 +1,15 @@
 //! The screen under Settings that lists, adds and removes markets, and what other screens say about them.
 
-use allod_api::{AddMarket, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket, Url};
+use allod_api::{AddMarket, FollowMarkets, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket};
 use allod_messages::markets;
 use allod_protocol::model::market::{Category, MarketUrl};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
-use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes, Tab, late, parts::*};
+use crate::framework::{
+    Choice, Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, company_path,
+    late, parts::*,
+};
 
 const HERE: &str = "/settings/markets";
 
@@ -14,7 +17,10 @@ const HERE: &str = "/settings/markets";
 const PEERS_READ_MAX: u64 = 500;
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(HERE, list, add).post("/settings/markets/remove", remove)
+    Routes::new()
+        .get_post(HERE, list, add)
+        .post("/settings/markets/remove", remove)
+        .post("/companies/{peer}/markets", follow)
 }
 
 /// The entry on the Settings screen. `reach` is the word of `status`.
@@ -38,15 +44,71 @@ pub fn way(peer: &PeerJson) -> Markup {
     html! {
         @if let Some(via) = &peer.via {
             (aside(say(format!("page-markets-via-{via}"))))
-        } @else if let Some(market) = peer.other_markets.first().filter(|_| peer.needs_market) {
-            p.soft {
-                (msg!("page-markets-theirs", market))
-                " " (link_to(Url::new(HERE).with("market", market), "page-markets-link"))
-            }
-        } @else if peer.needs_market {
+        } @else if peer.needs_market && peer.offered_markets.is_empty() {
             p.soft { (say("page-markets-between")) " " (link_to(HERE, "page-markets-link")) }
         }
     }
+}
+
+/// The note that offers the markets which a company has newly named, if they are worth following.
+pub fn offer(context: &PageContext, peer: &PeerJson) -> Markup {
+    html! {
+        @if !peer.offered_markets.is_empty() {
+            div.note #offered {
+                (bold_line(offer_title(peer)))
+                p { (say_about("markets-offered-why", &peer.peer)) }
+                (follow_button(context.to(follow_path(peer)), peer))
+            }
+        }
+    }
+}
+
+/// The same as items of Today.
+pub async fn offers(context: &PageContext) -> Result<Vec<Item>, PageError> {
+    let overview = context.overview().await?;
+    let naming = overview.companies.iter().filter(|(_, company)| company.has_other_markets);
+    let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES));
+    let peers = crate::peers::views(context, &names).await?;
+
+    let reader = Reader::of(context);
+    let item = |peer: &PeerJson| {
+        Item::new(
+            Rank::Waits,
+            offer_title(peer),
+            company_path(&peer.peer),
+            say_about("markets-offered-why", &peer.peer),
+        )
+        .action_form(follow_button(reader.to(follow_path(peer)), peer))
+        // It comes back once a revocation depends on it.
+        .cause(format!("{:?} {}", peer.offered_markets, peer.untold.is_some()))
+        .done_as("page-today-ignore")
+    };
+    Ok(peers.iter().filter(|peer| !peer.offered_markets.is_empty()).map(item).collect())
+}
+
+fn offer_title(peer: &PeerJson) -> Markup {
+    say(msg!("markets-offered", peer = &peer.peer, market = all_names(&peer.offered_markets)))
+}
+
+fn follow_path(peer: &PeerJson) -> String {
+    format!("{}/markets", company_path(&peer.peer))
+}
+
+/// The form holds the addresses that were shown, so that the company can't change them before the tap.
+fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
+    html! {
+        form method="post" action=(action) {
+            @for market in &peer.offered_markets { (hidden_field("market", market)) }
+            (second_button(html! { span { (say_about("markets-follow", &peer.peer)) } }))
+        }
+    }
+}
+
+async fn follow(context: PageContext, name: String, sent: FormData) -> PageResult {
+    let markets = sent.all("market");
+    let market = all_names(&markets);
+    context.call_or_back(FollowMarkets::new(&name, markets), company_path(&name)).await?;
+    Ok(context.done(company_path(&name), msg!("markets-followed", peer = &name, market)))
 }
 
 /// The query's `market` only fills the form.
@@ -69,6 +131,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
         } @else {
             (ledger(&markets, |market| row(&context, market)))
         }
+        @if context.is_company() && markets.len() < 2 { (paragraph("markets-two")) }
         @for (market, names) in &by_invitation {
             p { (msg!("page-markets-by-invitation", market, peers = some_of(names))) }
         }
@@ -137,13 +200,21 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let ours = context.items(ListMarkets::new()).await?;
     let peers = context.items(ListPeers::new()).await?;
     let given = context.given(None).await?;
+    let codes = if context.is_company() { context.items(allod_api::ListCodes::new()).await? } else { Vec::new() };
     context.call_or_back(RemoveMarket::new(market), HERE).await?;
-    let cut_off = markets::only_at(&peers, market);
+
+    let after = context.items(ListPeers::new()).await?;
+    let still_read = markets::still_read(&after, market);
+    let cut_off = markets::cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     let said = html! {
         (msg!("markets-removed", market))
+        @if !still_read.is_empty() { " " (msg!("markets-still-read", peers = some_of(&still_read))) }
         @if !cut_off.is_empty() { " " (msg!("markets-cut-off", peers = some_of(&cut_off))) }
         @if !holders.is_empty() { " " (late(msg!("markets-cut-off-lent", peers = some_of(&holders)))) }
+        @for code in markets::codes_only_at(&codes, market) {
+            " " (late(msg!("page-code-dead-now", day = locale().day(&code.made))))
+        }
         @if markets::sells_at(&ours, market) { " " (say("markets-removed-selling")) }
     };
     Ok(context.tell(HERE, said))

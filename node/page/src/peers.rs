@@ -7,7 +7,9 @@ use allod_api::{AcceptBackup, DoubtJson, PeerJson};
 use allod_protocol::step::command::{GrantState, PeerState};
 use maud::{Markup, html};
 
-use crate::framework::{Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*};
+use crate::framework::{
+    Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*, take_back_path,
+};
 
 pub fn routes() -> Routes {
     Routes::new().post("/companies/{peer}/accept-backup", accept_backup)
@@ -49,7 +51,12 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
                     DoubtJson::BACKUP_WAITS => (yes("accept-backup")),
                     "doubt-we-are-paused" if context.is_company() => (paragraph("page-doubt-publish")),
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => (link_line(path("end"), "page-doubt-end")),
+                    _ => {
+                        @if peer.may_hold_unlisted && !context.is_company() {
+                            (link_line(take_back_path(name, &[]), "page-take-back-all"))
+                        }
+                        (link_line(path("end"), "page-doubt-end"))
+                    }
                 }
             }
         }

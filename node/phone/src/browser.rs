@@ -6,6 +6,7 @@
 use std::{cell::OnceCell, net::IpAddr, time::Duration};
 
 use allod_core::{
+    disk_space::Space,
     http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
     system::{BoxFuture, Environment},
 };
@@ -43,6 +44,10 @@ extern "C" {
     /// The members of [`Browser`], as JSON.
     #[wasm_bindgen(method)]
     fn describe(this: &Shell) -> String;
+
+    /// The free and the whole bytes of the app's storage as last estimated, or nothing if the browser does not say.
+    #[wasm_bindgen(method)]
+    fn space(this: &Shell) -> Array;
 
     /// Has the open screen look for changes.
     #[wasm_bindgen(method)]
@@ -83,6 +88,12 @@ fn shell() -> Shell {
 
 pub fn describe() -> Browser {
     serde_json::from_str(&shell().describe()).unwrap_or_default()
+}
+
+/// The room that the browser gives the app, if it says.
+pub fn space() -> Option<Space> {
+    let space = shell().space();
+    Some(Space { free_bytes: space.get(0).as_f64()? as u64, whole_bytes: space.get(1).as_f64()? as u64 })
 }
 
 pub fn news() {

@@ -2,7 +2,8 @@
 //!
 //! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the engine is dropped
 //! with its effects, since its memory may be ahead of what is stored. Markets are the only way out, so every dial of
-//! an address fails at once.
+//! an address fails at once. While the browser has little room left, peers are held to a small quota, so that she can
+//! still take back.
 
 use std::{
     collections::{HashMap, VecDeque},
@@ -12,6 +13,7 @@ use std::{
 
 use allod_core::{
     commit::Uncommitted,
+    disk_space::DiskWatch,
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
     limits::BATCH_EVENTS_MAX,
@@ -38,7 +40,6 @@ use allod_protocol::{
     },
 };
 use tokio::sync::{mpsc, oneshot};
-use zeroize::Zeroizing;
 
 use crate::{
     browser::{self, BROWSER},
@@ -55,7 +56,7 @@ pub enum Order {
     /// Starts an engine, unless one runs.
     Unlock(Box<Vault>, Reply<()>),
     Lock(Reply<()>),
-    Protect(Option<Zeroizing<String>>, Reply<()>),
+    RemovePassphrase(Reply<()>),
     /// The app is in sight again, or back online.
     Wake,
 }
@@ -78,6 +79,7 @@ struct Running<'d> {
     next_ticket: u64,
     /// The events that wait for the next batch.
     inbox: VecDeque<Event>,
+    storage: DiskWatch,
 }
 
 pub fn now(began: Instant) -> Now {
@@ -95,7 +97,7 @@ impl Driver {
                     }
                 }
                 Order::Command(_, told) => drop(told.send(Err(Refusal::Locked {}.into()))),
-                Order::Protect(_, done) => drop(done.send(Err(Refusal::Locked {}.into()))),
+                Order::RemovePassphrase(done) => drop(done.send(Err(Refusal::Locked {}.into()))),
                 Order::Lock(done) => drop(done.send(Ok(()))),
                 Order::Wake => {}
             }
@@ -118,7 +120,9 @@ impl Driver {
         let ((courier, errands), (events_in, mut events)) = (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
         BROWSER.spawn(Box::pin(courier::serve(BROWSER, self.markets.clone(), errands, events_in)));
         let inbox = VecDeque::from([Event::Listening { addresses: Vec::new() }]);
-        let mut running = Running { driver: self, engine, courier, tickets: HashMap::new(), next_ticket: 0, inbox };
+        let storage = DiskWatch::new(browser::space);
+        let mut running =
+            Running { driver: self, engine, courier, tickets: HashMap::new(), next_ticket: 0, inbox, storage };
         running.finish(alone(first)).await?;
         let _ = done.send(Ok(()));
         running.driver.event_buffer.changes.wake_own();
@@ -170,8 +174,8 @@ impl Running<'_> {
                     self.inbox.push_back(Event::Command { ticket: Ticket(self.next_ticket), command });
                 }
                 Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
-                Some(Order::Protect(passphrase, done)) => {
-                    protect(self.engine.person().vault_mut(), passphrase.as_ref(), &mut rng());
+                Some(Order::RemovePassphrase(done)) => {
+                    protect(self.engine.person().vault_mut(), None, &mut rng());
                     self.driver.home.replace_vault(self.engine.person().vault_mut()).await?;
                     let _ = done.send(Ok(()));
                 }
@@ -192,6 +196,11 @@ impl Running<'_> {
 
     /// Runs one batch of the inbox.
     async fn turn(&mut self) -> StoreResult<()> {
+        // The engine must know of a shortage before it takes anything from a peer.
+        for event in self.storage.news() {
+            self.inbox.push_front(event);
+        }
+
         let mut steps = Uncommitted::default();
         for _ in 0..BATCH_EVENTS_MAX {
             let Some(event) = self.inbox.pop_front_if(|_| !steps.is_full()) else { break };

@@ -7,7 +7,7 @@ use std::{
     sync::{Mutex, OnceLock},
 };
 
-use allod_app::server::Api;
+use allod_app::{market_backup, server::Api};
 use allod_client::Client;
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -81,6 +81,13 @@ async fn start(home: Home, store: MemoryStore, vault: Option<Box<Vault>>) -> Res
     let (node, api) = node::start(home, store, PAGE.get().expect("`serve` makes the page first"));
     API.get_or_init(|| api);
     if let Some(vault) = vault { node.unlock(vault).await } else { Ok(()) }
+}
+
+/// Has the markets asked whether they still have her backup.
+pub fn check_backup() {
+    if let Some(api) = API.get() {
+        market_backup::check_again(api);
+    }
 }
 
 impl App {

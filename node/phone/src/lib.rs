@@ -77,4 +77,5 @@ pub async fn request(
 #[wasm_bindgen]
 pub fn wake() {
     node::wake();
+    host::check_backup();
 }

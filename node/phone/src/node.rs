@@ -23,7 +23,6 @@ use allod_core::{
     limits::ORDERS_MAX,
     market::clients::Clients,
     memory_store::MemoryStore,
-    passphrase,
     system::{BoxFuture, Environment, Instant, System},
     vault::Key,
 };
@@ -206,11 +205,14 @@ async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
     Ok(VaultJson { vault: VaultState::Open.into() })
 }
 
+/// Only removes a passphrase, which an earlier version could set. It would protect no file, since the browser's files
+/// can keep the vault as it was without one.
 async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
-    let new = request.next.map(|next| passphrase::checked(next.wiped())).transpose()?;
+    if request.next.is_some() {
+        return Err(NodeRefusal::PassphraseOnPhone {}.into());
+    }
     drop(node().open(request.old, request.phrase)?);
-    let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
-    node().order(|done| Order::Protect(new, done)).await.map(|()| ProtectionJson { protection })
+    node().order(Order::RemovePassphrase).await.map(|()| ProtectionJson { protection: "none".to_owned() })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
@@ -219,7 +221,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
-    let backup = snapshot::in_memory(&api, usize::MAX).await?.ok_or_else(|| internal("backup"))?;
+    let backup = snapshot::whole(&api).await?;
     node().home.change(|settings| settings.copied = Some(api.now())).await?;
     Ok(backup.into_response())
 }

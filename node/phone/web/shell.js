@@ -120,6 +120,7 @@ async function main() {
       ended.signal.throwIfAborted();
       await home.commit(keys, values).catch((error) => (notSaved(error), Promise.reject(error)));
     },
+    space: home.space,
     describe: () => {
       const [host, is_iphone_tab] = [location.hostname, navigator.standalone === false];
       return JSON.stringify({ host, is_lasting: Boolean(isLasting), is_iphone_tab });
@@ -132,7 +133,7 @@ async function main() {
   await start(shell, home.keys, home.values, navigator.language).catch((why) => end("unreadable", String(why)));
   if (ended.signal.aborted) return;
   page = screens(request);
-  const resume = () => document.hidden || (wake(), page.look());
+  const resume = () => document.hidden || (home.measure(), wake(), page.look());
   const onLink = () => location.hash && page.open(linked());
   document.addEventListener("visibilitychange", resume, { signal: ended.signal });
   addEventListener("online", resume, { signal: ended.signal });

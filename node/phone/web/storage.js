@@ -6,6 +6,13 @@
 const ROWS = "rows";
 const WRITER = "writer";
 
+// The estimate is asked for again after this many bytes were written. That is far less than the room that is kept.
+const MEASURE_EVERY = 256 * 1024;
+// Some browsers report a quota that is not the true one. After they refuse a write for lack of room, at most this much
+// counts as free for a day. That holds peers to their small quota, and lets her own changes through.
+const FREE_AFTER_REFUSAL = 4 * 1024 * 1024;
+const REFUSAL_COUNTS_FOR = 86400000;
+
 export class TakenOver extends Error {}
 
 const result = (request) =>
@@ -20,7 +27,26 @@ const committed = (transaction) =>
     transaction.onabort = () => fail(transaction.error);
   });
 
-// Takes the home over. Gives its keys, their values, and the function that commits.
+// Gives the free and the whole bytes of the storage, or nothing if the browser does not say.
+async function estimate() {
+  const { quota, usage } = (await navigator.storage?.estimate?.().catch(() => null)) ?? {};
+  const space = quota ? [Math.max(quota - usage, 0), quota] : [];
+  if (!(Date.now() - remembered("refused") < REFUSAL_COUNTS_FOR)) return space;
+  return [Math.min(space[0] ?? Infinity, FREE_AFTER_REFUSAL), space[1] ?? FREE_AFTER_REFUSAL];
+}
+
+// A browser may deny local storage, and the app works without it.
+function remembered(name, value) {
+  try {
+    if (value) localStorage.setItem(name, value);
+    return localStorage.getItem(name) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+// Takes the home over. Gives its keys, their values, the function that commits, and those that tell and measure its
+// room.
 export async function open() {
   const opening = indexedDB.open("allod", 1);
   opening.onupgradeneeded = () => opening.result.createObjectStore(ROWS);
@@ -35,6 +61,13 @@ export async function open() {
   const [keys, values] = [rows.getAllKeys(binary), rows.getAll(binary)];
   await committed(taking);
 
+  let space = await estimate();
+  let unmeasured = 0;
+  async function measure() {
+    unmeasured = 0;
+    space = await estimate();
+  }
+
   async function commit(keys, values) {
     const transaction = begin(keys.length ? "readwrite" : "readonly");
     const rows = transaction.objectStore(ROWS);
@@ -43,8 +76,13 @@ export async function open() {
       if (writer.result !== name) return;
       keys.forEach((key, place) => (values[place] ? rows.put(values[place], key) : rows.delete(key)));
     };
-    await committed(transaction);
+    await committed(transaction).catch((error) => {
+      if (error?.name === "QuotaExceededError") remembered("refused", Date.now());
+      throw error;
+    });
     if (writer.result !== name) throw writer.result ? new TakenOver() : new Error("the home was cleared");
+    unmeasured += values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
+    if (unmeasured >= MEASURE_EVERY) await measure();
   }
-  return { keys: keys.result, values: values.result, commit };
+  return { keys: keys.result, values: values.result, commit, measure, space: () => space };
 }

@@ -3,6 +3,7 @@
 use std::{path::Path, sync::Arc};
 
 use allod_core::{
+    disk_space::{DiskWatch, Space},
     failure::{Failure, NodeRefusal},
     gate::{Gate, fingerprint},
 };
@@ -11,7 +12,6 @@ use allod_daemon::node::with_keys;
 use allod_home::{
     config::{PostgresSettings, Settings},
     disk_reserve::Reserve,
-    disk_space::{DiskWatch, Space},
     init,
     passphrase::PassphraseSources,
     vault_file::{Key, VaultFile},

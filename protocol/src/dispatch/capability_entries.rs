@@ -25,14 +25,21 @@ use crate::{
     },
 };
 
-/// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, the terms that we
-/// accept, and our boxes.
-pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> StepResult<()> {
-    let (told, first) = (Body::spoken(), first.into());
-    let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
-    let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
-    let boxes = peer.box_list().filter(|_| first.kind == Paired::KIND);
-    let extras = Extras::of(Some(&told)).with_some(proof).with_some(accepted).with_some(boxes);
+/// Appends the first entry of a pairing, with the proof of our domain and the terms that we accept.
+pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) -> StepResult<()> {
+    let extras = Extras::of(domain::tell(tx, peer)?.as_ref()).with_some(sets::tell(tx, peer.id)?);
+    begin_log_with(tx, peer, first, extras)
+}
+
+/// Appends the first entry of any log. Beside these extras it gets our list, our live key and our boxes.
+pub(crate) fn begin_log_with(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    first: impl Into<Draft>,
+    extras: Extras,
+) -> StepResult<()> {
+    let told = Body::spoken();
+    let extras = peer.add_home(tx, extras.with(&told))?;
     log::append_with(tx, peer, first, &extras, None)?;
     Capabilities { told, ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
     Ok(())

@@ -6,6 +6,7 @@ use std::{marker::PhantomData, time::Duration};
 use crate::{
     model::{id::RelationshipId, time::Timestamp},
     peer::{capabilities::unless_too_old, case::Case, log, pairing::erase_unconfirmed, relationship::Relationship},
+    sharing::recalls,
     step::{
         command::PeerState,
         deadline::{Deadline, OFFER, WISH},
@@ -102,8 +103,9 @@ pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreRe
     if relationship.state != PeerState::Closed {
         return Ok(true);
     }
-    // The peer has not yet acknowledged the end, or some case is still unsettled.
-    Ok(log::own(tx, relationship)?.is_ahead() || remain(tx, relationship.id)?)
+    // A peer that takes another copy's log never acknowledges ours.
+    let is_ahead = log::own(tx, relationship)?.is_ahead() && !relationship.is_superseded();
+    Ok(is_ahead || remain(tx, relationship.id)? || recalls::is_open(tx, relationship)?)
 }
 
 /// Whether something remains to be settled after the end of a relationship.

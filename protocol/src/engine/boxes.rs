@@ -11,7 +11,8 @@ use crate::{
         id::{InvitationId, Link, OutboundId, RelationshipId},
     },
     peer::{
-        boxes, markets,
+        boxes::{self, Usage},
+        log, markets,
         pairing::{entrances, invitation::Scanned},
         platform::Platform,
         postings::{Owed, Postings},
@@ -75,10 +76,27 @@ pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &S
 /// Opens and closes a relationship's boxes, so that they fit our markets and its state.
 pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
     if relationship.boxes.is_needed {
+        let ours = markets::ours(tx)?;
+        let has_old_boxes =
+            relationship.boxes.at_former_markets(&ours).next().is_some() || !relationship.legacy_boxes.is_empty();
+        let usage = if has_old_boxes && relationship.is_lending_to_us(tx)? {
+            Usage::HoldingLoans
+        } else if wants_contact(tx, relationship)? || Postings::of(tx, relationship.id)?.owes != Owed::Nothing {
+            Usage::Open
+        } else {
+            Usage::Settled
+        };
+
         let mut boxes = relationship.boxes.clone();
-        let is_in_use = wants_contact(tx, relationship)? || Postings::of(tx, relationship.id)?.owes != Owed::Nothing;
-        boxes.place(&markets::ours(tx)?, is_in_use);
+        boxes.place(&ours, usage);
         relationship.set_boxes(tx, boxes);
+
+        if !relationship.legacy_boxes.is_empty() && usage != Usage::HoldingLoans {
+            let knows_new_boxes = !relationship.boxes.is_untold && !log::own(tx, relationship)?.is_ahead();
+            if knows_new_boxes || usage == Usage::Settled {
+                relationship.close_legacy_boxes(tx);
+            }
+        }
     }
     Ok(())
 }
@@ -123,6 +141,7 @@ impl Live {
             if is_first {
                 let kept: Vec<_> = before.into_iter().filter(|at| relationship.boxes.own.contains(at)).collect();
                 boxes::shift(tx, &relationship.box_seed(), Serves::Peer(id), &[], &kept);
+                boxes::shift(tx, &relationship.legacy_box_seed(), Serves::Peer(id), &[], &relationship.legacy_boxes);
             } else if before != relationship.boxes.own {
                 // It may be within reach now, and has to learn where we are.
                 tx.touch(id);

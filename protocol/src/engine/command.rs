@@ -20,7 +20,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::{restore, view},
+    operations::{restore, revision, view},
     peer::{
         case::Case,
         incarnation, log, naming,
@@ -74,6 +74,16 @@ fn needs_room(command: &AnyCommand) -> bool {
 }
 
 impl Live {
+    /// Runs a command, and counts it if it changed a person's home.
+    pub(super) fn counted_command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> StepResult<()> {
+        let is_removal = revision::is_removal(&command);
+        self.command(tx, ticket, command)?;
+        if self.settings.kind == NodeKind::Person {
+            revision::Revision::count(tx, is_removal)?;
+        }
+        Ok(())
+    }
+
     pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> StepResult<()> {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
@@ -301,11 +311,20 @@ impl Live {
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
             // Only one of the two claimants receives it, and the other may be the real one.
             Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => Hindrance::Contested,
+            _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
+            _ if relationship.is_paused_there() => Hindrance::PausedThere,
             _ => self.absence(relationship.id),
         };
         let sequence = (because == Hindrance::Unanswered).then_some(sequence);
         let posting = Self::posting(relationship, because);
-        Telling { relationship: relationship.id, peer: relationship.petname.clone(), sequence, because, posting }
+        Telling {
+            relationship: relationship.id,
+            peer: relationship.petname.clone(),
+            sequence,
+            because,
+            posting,
+            recall: None,
+        }
     }
 
     fn absence(&self, id: RelationshipId) -> Hindrance {
@@ -340,15 +359,19 @@ impl Live {
         if restored && incarnation::waits(tx, &relationship)? {
             return Err(Refusal::NotHeardYet { peer: peer.to_owned() }.into());
         }
-        let paused = restore::claim::lift(tx, &mut relationship)?;
+        // Resuming our own loans is no yes to a peer that was restored too. That takes a second command.
+        let paused = !restored && restore::claim::lift(tx, &mut relationship)?;
         let mut going = if restored { restore::resume(tx, &mut relationship)? } else { Vec::new() };
-        if paused && !restored {
+        if paused {
             going = Grant::open_with(tx, relationship.id)?;
             going.retain(|grant| grant.is_lending(tx.wall()));
         }
         let suspended = suspended::resume(tx, relationship.id)?;
         if !restored && !paused && suspended.is_empty() {
             return Err(Refusal::NotSuspended { peer: peer.to_owned() }.into());
+        }
+        if paused && relationship.state == PeerState::Closed {
+            return Ok(Vec::new());
         }
         let relationship = Relationship::paired(tx, peer)?;
         self.give_owed(tx, &relationship)?;

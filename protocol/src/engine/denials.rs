@@ -10,10 +10,7 @@ use std::collections::BTreeMap;
 use super::Live;
 use crate::{
     model::id::{Link, RelationshipId},
-    peer::{
-        relationship::Relationship,
-        unrecognised::{CounterBoxes, Denied},
-    },
+    peer::{relationship::Relationship, unrecognised::Denied},
     step::{
         command::{NodeKind, PeerState},
         effect::{Route, Serves},
@@ -68,17 +65,18 @@ impl Live {
     pub(super) fn routes_of_turn(
         &mut self,
         tx: &Tx<'_>,
-        id: RelationshipId,
+        peer: &Relationship,
         is_at_other_shard: bool,
         own: Vec<Route>,
     ) -> StoreResult<Vec<Route>> {
         if self.settings.kind != NodeKind::Person {
             return Ok(own);
         }
+        let id = peer.id;
         let series = self.denials.0.entry(id).or_default();
         series.is_at_other_shard = is_at_other_shard;
         let is_due = std::mem::take(&mut series.is_at_counter) || self.dialler.turn_of(id) % COUNTER_EVERY == 1;
-        let counter = if is_due && series.count < DENIALS { CounterBoxes::routes(tx, id, &own)? } else { Vec::new() };
+        let counter = if is_due && series.count < DENIALS { peer.counter_routes(tx)? } else { Vec::new() };
         Ok(if counter.is_empty() { own } else { counter })
     }
 

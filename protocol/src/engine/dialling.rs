@@ -57,14 +57,14 @@ impl Live {
     /// turn for themselves.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
-        let routes = relationship.boxes.routes(&relationship.box_seed());
+        let routes = [relationship.routes(), relationship.lone_counter_routes(tx)?].concat();
         let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
         let (addresses, is_at_other_shard) = if turn % turns == 0 {
             addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
         } else {
             (Vec::new(), false)
         };
-        let routes = self.routes_of_turn(tx, relationship.id, is_at_other_shard, routes)?;
+        let routes = self.routes_of_turn(tx, relationship, is_at_other_shard, routes)?;
         let outbound_id = self.outbound_id();
         self.dialler.dialling(outbound_id, relationship.id);
         tx.effect(dial(outbound_id, addresses, routes));

@@ -64,11 +64,15 @@ impl TryRng for TestRng {
 
 impl TryCryptoRng for TestRng {}
 
-/// An in-memory store, with the number of rows that scans have read.
+/// An in-memory store, with the number of rows that scans have read, and the rows and bytes of all reads.
 #[derive(Default)]
-pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>);
+pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>, pub Cell<(usize, usize)>);
 
 impl Memory {
+    fn count_read(&self, value: &[u8]) {
+        self.2.update(|(rows, bytes)| (rows + 1, bytes + value.len()));
+    }
+
     pub fn apply(&mut self, batch: &Batch) {
         for (key, value) in batch.writes() {
             match value {
@@ -81,7 +85,7 @@ impl Memory {
 
 impl View for Memory {
     fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
-        Ok(self.0.get(key).cloned())
+        Ok(self.0.get(key).inspect(|value| self.count_read(value)).cloned())
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
@@ -89,6 +93,7 @@ impl View for Memory {
         let rows = rows.filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after)).take(limit);
         let rows: Vec<Row> = rows.map(|(key, value)| (key.clone(), value.clone())).collect();
         self.1.set(self.1.get() + rows.len());
+        rows.iter().for_each(|(_, value)| self.count_read(value));
         Ok(rows)
     }
 }
@@ -144,7 +149,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
         (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
         relationship.save(tx);
         let paired = Body::Paired(crate::wire::body::Paired { profile: relationship.their_profile.clone() });
-        crate::dispatch::capability_entries::begin_log(tx, &relationship, &paired).unwrap();
+        crate::dispatch::capability_entries::begin_log_with(tx, &relationship, &paired, Default::default()).unwrap();
     }
     relationship.id
 }

@@ -1,18 +1,22 @@
 //! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
-//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses with
-//! its old keys every hour. That goes on for the full time if the company's domain ends the pause early.
+//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses and
+//! boxes with its old keys every hour. That goes on for the full time if the company's domain ends the pause early.
 
 use std::{collections::BTreeMap, time::Duration};
 
-use super::Live;
+use super::{Live, boxes};
 use crate::{
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId, RouteId},
+        limits::FORMER_KEYS_KEPT,
         time::Timestamp,
     },
-    operations::restore::{claim, former_keys::FormerKeys},
+    operations::restore::{
+        claim,
+        former_keys::{FormerHome, FormerKeys},
+    },
     peer::{
         relationship::{KeySet, Relationship},
         restore_key,
@@ -55,7 +59,7 @@ impl Live {
         probes.pause_ends = None;
         for (key, former) in rows {
             let id = RelationshipId::from_bytes(key.sixteen(0));
-            let open = Relationship::find(tx, id)?.filter(claim::is_open);
+            let open = Relationship::find(tx, id)?.filter(Relationship::may_be_told);
             let until = open.as_ref().and_then(|relationship| relationship.doubts.paused_until);
             if until.is_none() && !(open.is_some() && restore_key::ended_early(tx, id)?) {
                 former.expire(tx, id, now.wall);
@@ -65,10 +69,8 @@ impl Live {
                 self.probes.pause_ends = Some(self.probes.pause_ends.map_or(until, |first| first.min(until)));
             }
             if !self.probes.is_probing(id) {
-                for mut home in former.homes.into_iter().filter(|home| !home.addresses.is_empty()) {
-                    let outbound_id = self.outbound_id();
-                    self.probes.under_way.insert(outbound_id, (id, home.sets.swap_remove(0)));
-                    tx.effect(Effect::Dial { outbound_id, addresses: home.addresses });
+                if let Some(relationship) = &open {
+                    former.homes.iter().for_each(|home| self.probe(tx, relationship, home));
                 }
                 self.lift_if_due(tx, id)?;
             }
@@ -76,10 +78,33 @@ impl Live {
         Ok(())
     }
 
+    /// Dials the addresses and the boxes of a former home separately, since a thief may answer at the addresses.
+    fn probe(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
+        let Some(keys) = home.sets.first() else { return };
+
+        let mut routes = Vec::new();
+        for former in &relationship.their_former_boxes {
+            if former.replaced_at.after(FORMER_KEYS_KEPT) == home.until
+                && let Some(market) = relationship.boxes.access_to(&former.address.market)
+            {
+                routes.push(relationship.route(market.clone(), former.address.name));
+            }
+        }
+
+        for (addresses, routes) in [(home.addresses.clone(), Vec::new()), (Vec::new(), routes)] {
+            if !addresses.is_empty() || !routes.is_empty() {
+                let outbound_id = self.outbound_id();
+                self.probes.under_way.insert(outbound_id, (relationship.id, keys.duplicate()));
+                tx.effect(boxes::dial(outbound_id, addresses, routes));
+            }
+        }
+    }
+
     pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
         let (outbound_id, relationship) = (self.outbound_id(), Relationship::load(tx, id)?);
+        self.send_recall(tx, &relationship, link)?;
         if let Some(bytes) = self.sessions.hello(tx, &relationship, &keys, link, outbound_id) {
             self.probes.under_way.insert(outbound_id, (id, keys));
             tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message: Message::Bytes(bytes) });

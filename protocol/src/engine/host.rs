@@ -37,6 +37,12 @@ use crate::{
 
 /// Links and exchanges in memory are numbered from here. The network counts up from 1.
 const INSIDE: u64 = 1 << 63;
+
+/// Whether a link leads to an assistant of this host.
+pub(super) fn is_inside(link: Link) -> bool {
+    link.0 >= INSIDE
+}
+
 /// The tickets of the host's own commands: one whose answer it reads, and one whose answer it drops.
 const AWAITED: Ticket = Ticket(u64::MAX);
 const IGNORED: Ticket = Ticket(u64::MAX - 1);
@@ -104,8 +110,16 @@ impl Host {
         }
         // All are started first, since the person's engine dials all its peers at once.
         for agent in agents {
-            turn.connect(AgentId::of(&agent.name))?;
-            if !is_protected || turn.state(agent.relationship)? == PeerState::Restored {
+            let id = AgentId::of(&agent.name);
+            turn.connect(id)?;
+
+            let is_restored = turn.state(agent.relationship)? == PeerState::Restored;
+            if is_restored {
+                // The assistant comes from the same backup, so it has no reason to pause the person.
+                let command = command::Resume { peer: PERSON.to_owned() }.erase();
+                turn.run(Side::Agent(id), Event::Command { ticket: IGNORED, command })?;
+            }
+            if is_restored || !is_protected {
                 turn.tell(command::Forget { peer: agent.relationship.long() })?;
             }
         }

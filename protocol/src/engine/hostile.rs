@@ -2,6 +2,7 @@
 
 mod claiming;
 mod colluding;
+mod flooding;
 mod lending;
 mod versions;
 

@@ -1,6 +1,6 @@
 //! Routes the requests and answers of other nodes to their pairing or session.
 
-use super::{Live, resuming::Asking};
+use super::{Live, host, resuming::Asking};
 use crate::{
     model::{
         codec::Coded,
@@ -9,6 +9,7 @@ use crate::{
     },
     operations::restore,
     peer::relationship::Relationship,
+    sharing::agent::Agent,
     step::{
         effect::{Channel, Effect, Message, SessionRef},
         tx::{StepResult, Tx},
@@ -101,7 +102,7 @@ impl Live {
                     }
                     Err(_) => self.drop_session(tx, session),
                 },
-                Ok(SessionAnswer::Unknown | SessionAnswer::Welcome { .. }) | Err(_) => self.drop_session(tx, session),
+                Ok(_) | Err(_) => self.drop_session(tx, session),
             }
         }
         Ok(())
@@ -144,7 +145,7 @@ impl Live {
             SessionRequest::Hello { route, generation, session, noise } => {
                 let session = SessionRef { id: session, link };
                 let answer = match Relationship::routed(tx, route)? {
-                    Some(peer) if self.may_greet(tx, link, peer.id)? => {
+                    Some(peer) if self.may_greet(tx, link, peer.id)? && !is_assistant_outside(tx, &peer, link)? => {
                         if !self.has_share(tx, link, peer.id) {
                             tx.effect(Effect::Refuse { exchange });
                             return Ok(());
@@ -164,6 +165,7 @@ impl Live {
                     None => tx.effect(Effect::Refuse { exchange }),
                 }
             }
+            SessionRequest::Recall { recall } => self.answer_recall(tx, link, exchange, &recall)?,
             SessionRequest::Sealed { session, counter, sealed } => {
                 let session = SessionRef { id: session, link };
                 self.end_if_spent(tx, session);
@@ -186,4 +188,9 @@ impl Live {
         }
         Ok(())
     }
+}
+
+/// Whether one of our assistants calls over the network. Only somebody with a backup, which holds its keys, would.
+fn is_assistant_outside(tx: &Tx<'_>, peer: &Relationship, link: Link) -> StepResult<bool> {
+    Ok(!host::is_inside(link) && Agent::is(tx, peer)?)
 }

@@ -5,6 +5,7 @@
 use super::{Live, sync::Heard};
 use crate::{
     dispatch::admission,
+    exchanges::threads,
     model::{
         id::RelationshipId,
         limit::Limit,
@@ -137,7 +138,12 @@ impl Live {
             }
             // The previous entry may have erased a pending relationship.
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
-            if log::theirs(tx, &relationship)?.size_bytes > budget::log_max_bytes(tx, &relationship)? {
+            let their = log::theirs(tx, &relationship)?;
+            if relationship.is_doubted() && their.next > 1 {
+                // They are not acknowledged, so they come again once the peer is believed.
+                break;
+            }
+            if their.size_bytes > budget::log_max_bytes(tx, &relationship)? {
                 tx.note(Note::Reached(Limit::PeerLog, Some(id)));
                 break;
             }
@@ -224,7 +230,10 @@ impl Live {
     fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> StepResult<()> {
         let at = tx.wall();
         let grants = delivery::arrived(tx, relationship, through, at)?;
-        self.heard.push(Heard::Arrived { relationship: relationship.id, through });
+        if !relationship.is_doubted() {
+            self.heard.push(Heard::Arrived { relationship: relationship.id, through });
+        }
+        threads::release(tx, relationship)?;
         let goes_on = relationship.state == PeerState::Paired;
         for id in grants.into_iter().filter(|_| goes_on) {
             if let Some(mut grant) = Grant::find(tx, relationship.id, id)?

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use allod_crypto::{SecretKey, sha256};
 
-use super::{Live, boxes, intake::Source, waits::Posting};
+use super::{Live, boxes, intake::Source, sync::heard_from, waits::Posting};
 use crate::{
     dispatch::capability_entries,
     exchanges::{rekey, wishes},
@@ -17,19 +17,18 @@ use crate::{
         outgoing::{self, Budget},
     },
     model::{
-        codec,
         id::{OutboundId, RelationshipId},
-        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES, KEPT_SMALL_BYTES},
+        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
     },
     peer::{
-        boxes::{recall_slot, slot},
+        boxes::slot,
         capabilities,
         case::Case,
         incarnation, log,
         postings::{Owed, Postings},
         relationship::Relationship,
     },
-    sharing::{delivery, grant::Grant, holding, revocation, usage},
+    sharing::{delivery, grant::Grant, usage},
     step::{
         command::{Hindrance, PeerState},
         effect::{Effect, Errand},
@@ -41,7 +40,6 @@ use crate::{
         extras::Extras,
         header::{Hash, WireEntry},
         kept::{Binding, Kept},
-        recall::{Recall, Recalled},
     },
 };
 
@@ -114,10 +112,9 @@ impl Live {
             has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
         }
         given.retain(|grant| has_head && relationship.state == PeerState::Paired && grant.lease().is_some());
-        // A revocation that has no room in the post still makes it due, so that its recall leaves.
-        let left_out = if has_all { Vec::new() } else { revocation::unacknowledged(tx, &relationship)? };
-        let (digest, lease) =
-            (digest(&relationship, &entries, has_head, &left_out), given.iter().filter_map(Grant::lease).min());
+        let digest = digest(&relationship, &entries, has_head);
+        let lease = given.iter().filter_map(Grant::lease).min();
+        let through = first + entries.len() as u64 - 1;
         let due_in = row.due_in(tx.wall(), own.is_ahead().then_some(digest), lease);
         if due_in != Some(Duration::ZERO) {
             let has_uses = relationship.state == PeerState::Paired && tx.has_any(&Key::uses_of(id))?;
@@ -133,7 +130,7 @@ impl Live {
         }
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
         sync.heads.retain(|_| has_head);
-        self.post(tx, &relationship, &key, Kept { at: tx.wall(), sync }, (digest, failures))?;
+        self.post(tx, &relationship, &key, Kept { at: tx.wall(), sync }, (digest, through), failures)?;
         Ok(is_whole)
     }
 
@@ -169,53 +166,44 @@ impl Live {
         relationship: &Relationship,
         key: &SecretKey,
         kept: Kept,
-        (digest, failures): (Hash, u32),
+        (digest, through): (Hash, u64),
+        failures: u32,
     ) -> StoreResult<()> {
         let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
         let (tag, writer) = (relationship.tag, relationship.side.role());
         let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
         let post = kept.seal(key, &binding, slot(&relationship.box_seed()), tx.rng);
-        // A full market refuses a large post, and a post that leaves entries out is large too.
-        if post.len() > KEPT_SMALL_BYTES {
-            self.recall(tx, relationship, key, &binding)?;
-        }
         let outbound_id = self.outbound_id();
-        let flight =
-            Flight { peer: relationship.id, digest, at: kept.at, acknowledges: their.last, size_bytes: post.len() };
+        let flight = Flight {
+            peer: relationship.id,
+            digest,
+            at: kept.at,
+            log: own.log,
+            through,
+            acknowledges: their.last,
+            size_bytes: post.len(),
+        };
         self.keeper.posting(outbound_id, flight, failures, tx.now.running);
         tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes: relationship.boxes.shared().collect(), post }));
-        Ok(())
-    }
-
-    /// Posts the revocations that the peer has not acknowledged. The market's answer is ignored, since each repetition
-    /// of the large post repeats the recall.
-    fn recall(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        key: &SecretKey,
-        binding: &Binding,
-    ) -> StoreResult<()> {
-        let loans = revocation::unacknowledged(tx, relationship)?;
-        if loans.is_empty() {
-            return Ok(());
-        }
-        let recall = Recall::new(loans, binding, |bytes| relationship.sign(tx, Recall::SIGNED_AS, bytes));
-        let post = recall.seal(key, binding, recall_slot(&relationship.box_seed()), tx.rng);
-        let (outbound_id, boxes) = (self.outbound_id(), relationship.boxes.shared().collect());
-        tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes, post }));
         Ok(())
     }
 
     /// Handles a market's answer to a post.
     pub(super) fn posted(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, is_stored: bool) -> StepResult<()> {
         let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running) else { return Ok(()) };
-        self.waits.advance(tx, flight.peer, Posting::UnderWay, if is_stored { Posting::Stored } else { Posting::No });
+        self.waits.advance(
+            tx,
+            flight.peer,
+            Posting::UnderWay,
+            if is_stored { Posting::Stored } else { Posting::Refused },
+        );
         let Some(mut relationship) = Relationship::find(tx, flight.peer)? else { return Ok(()) };
+        // A restore may have ended the log that the post was of.
+        let is_current = flight.log == log::own(tx, &relationship)?.log;
         let is_answered = is_stored && log::theirs(tx, &relationship)?.last == flight.acknowledges;
         Postings::change(tx, flight.peer, |row| {
             if is_stored {
-                row.stored(flight.digest, flight.at);
+                row.stored(flight.digest, flight.at, if is_current { flight.through } else { 0 });
             }
             if is_answered || failures >= ANSWERS_TRIED {
                 row.owes = Owed::Nothing;
@@ -230,9 +218,7 @@ impl Live {
         let binding = incoming_binding(tx, &relationship)?;
         let open = |(generation, key)| Some((generation, Kept::open(post, &key, &binding)?));
         let Some((generation, Kept { at, sync })) = relationship.forward_keys().find_map(open) else {
-            let open = |(_, key)| Recall::open(post, &key, &binding, &relationship.their_key());
-            let Some(recall) = relationship.forward_keys().find_map(open) else { return Ok(()) };
-            return Ok(recall.loans.iter().try_for_each(|loan| holding::recalled(tx, &relationship, loan))?);
+            return self.collect_recall(tx, Some(id), post);
         };
         let is_fresh = Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let (has_entries, have) = (!sync.entries.is_empty(), sync.have.first().map(|have| have.sequence));
@@ -243,6 +229,9 @@ impl Live {
         let (acknowledged, next) = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
         if !is_fresh && (acknowledged, next) == before {
             return Ok(());
+        }
+        if is_fresh {
+            heard_from(tx, &mut relationship)?;
         }
         if next > before.1 {
             wishes::heard_from(tx, id)?;
@@ -303,11 +292,9 @@ fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
 }
 
 /// What tells one post from another, apart from its time and its `have`.
-fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool, left_out: &[Recalled]) -> Hash {
-    let mut recalled = Vec::new();
-    left_out.iter().for_each(|loan| codec::append(loan, &mut recalled));
+fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
     let names: Vec<u8> = relationship.boxes.shared().flat_map(|(_, name)| name.0).collect();
-    let mut parts: Vec<&[u8]> = vec![&names, &recalled, if has_head { b"1" } else { b"0" }];
+    let mut parts: Vec<&[u8]> = vec![&names, if has_head { b"1" } else { b"0" }];
     for entry in entries {
         parts.extend([entry.signature.as_slice(), if entry.payload.is_empty() { b"0" } else { b"1" }]);
     }

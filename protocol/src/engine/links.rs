@@ -47,6 +47,7 @@ impl Live {
                 return self.not_welcome(tx, id, link);
             }
             if let Some(relationship) = Relationship::find(tx, id)? {
+                self.send_recall(tx, &relationship, link)?;
                 self.hello(tx, &relationship, link)?;
             }
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
@@ -98,6 +99,7 @@ impl Live {
         self.dialled.remove(&link);
         self.boxed.remove(&link);
         self.pairings.link_down(link);
+        self.recalling.link_down(link);
         for id in self.sessions.link_down(link) {
             self.dialler.lost(id, tx.now.running, tx.rng);
             self.unreached(tx, id)?;
@@ -239,6 +241,7 @@ impl Live {
     pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, but: Option<RelationshipId>) {
         let is_used = self.sessions.is_used(link, but)
             || self.pairings.uses_link(link)
+            || self.recalling.uses_link(link)
             || self.declines.values().any(|other| *other == link);
         if !is_used {
             self.close(tx, link);

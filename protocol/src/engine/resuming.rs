@@ -4,11 +4,11 @@ use super::{Live, intake::Source, sync::Heard};
 use crate::{
     exchanges::rekey,
     model::id::RelationshipId,
-    operations::restore::{self, Taken, claim},
+    operations::restore::{self, Taken, beginning::Beginning, claim},
     peer::{incarnation, log, relationship::Relationship},
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{Misbehaviour, StepResult, Tx},
+        tx::{Misbehaviour, Note, StepResult, Tx},
     },
     wire::{
         doubt::{Doubt, Objection},
@@ -89,16 +89,26 @@ impl Live {
             return Ok(());
         }
         let mut admitted = None;
-        if begins && resuming && !incarnation::waits(tx, &relationship)? {
-            let first = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
-            match claim::judge(tx, &mut relationship, &offer, first, self.sessions.is_established(id))? {
-                Ok(offer) => admitted = Some(offer),
-                Err(objection) => {
-                    self.pass_over(tx, session, id, objection, asking);
-                    return Ok(());
+        if resuming {
+            let mut first = None;
+            if begins {
+                let entry = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
+                first = Some(Beginning::open(tx, &relationship, &offer, entry)?);
+            }
+
+            if incarnation::waits(tx, &relationship)? {
+                admitted = claim::judge_while_waiting(tx, &relationship, first.as_ref())?;
+            } else if let Some(first) = &first {
+                match claim::judge(tx, &mut relationship, &offer, first, self.sessions.is_established(id))? {
+                    Ok(offer) => admitted = Some(offer),
+                    Err(objection) => {
+                        self.pass_over(tx, session, id, objection, asking);
+                        return Ok(());
+                    }
                 }
             }
         }
+        let is_admitted = admitted.is_some();
         let before = log::own(tx, &relationship)?.log;
         let taken = restore::offered(tx, &mut relationship, &offer)?;
         if taken == Taken::New && !resuming {
@@ -119,8 +129,12 @@ impl Live {
             // Nothing else can be exchanged until both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
         }
-        if let Some(until) = relationship.doubts.paused_until.filter(|_| began && claim::is_open(&relationship)) {
+        if is_admitted
+            && relationship.may_be_told()
+            && let Some(until) = relationship.doubts.paused_until
+        {
             claim::say(tx, &relationship, Doubt::Paused { until })?;
+            tx.note(Note::Recall(id));
         }
         self.beginning_arrived(tx, id)?;
         if resuming {

@@ -3,7 +3,7 @@
 use super::{Live, links::is_over};
 use crate::{
     dispatch::capability_entries,
-    exchanges::{offers, rekey, wishes},
+    exchanges::{offers, rekey, threads, wishes},
     model::{
         id::{AskId, Link, RelationshipId},
         refusal::Refusal,
@@ -16,9 +16,9 @@ use crate::{
         log::{self, HeadReceived},
         postings::{Owed, Postings},
         relationship::{PeerRef, Relationship},
-        restore_key, watch_event,
+        watch_event,
     },
-    sharing::{clauses::sets, delivery, expiry, grant::Grant, usage},
+    sharing::{clauses::sets, delivery, expiry, grant::Grant, recalls::Recalls, usage},
     step::{
         command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
@@ -60,6 +60,9 @@ impl Live {
         // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         self.recognised(tx, id)?;
+        if !self.dialled.contains_key(&link) {
+            self.send_recall(tx, &relationship, link)?;
+        }
         let own = log::own(tx, &relationship)?;
         if resuming {
             // So far it has proved only the restore keys.
@@ -78,11 +81,12 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
-        relationship: Relationship,
+        mut relationship: Relationship,
         link: Link,
         was_live: bool,
     ) -> StepResult<()> {
         let id = relationship.id;
+        heard_from(tx, &mut relationship)?;
         if Arrival::is_chosen_seller(tx, &relationship)? {
             self.confirm_here(tx, Relationship::load(tx, id)?)?;
         }
@@ -103,6 +107,7 @@ impl Live {
             expiry::tell_early_ends(tx, &relationship)?;
             offers::catch_up(tx, &relationship)?;
             delivery::leaves(tx, &relationship)?;
+            threads::release(tx, &relationship)?;
             self.give_owed(tx, &relationship)?;
             self.cut_all(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
@@ -167,18 +172,20 @@ impl Live {
             return Ok(());
         }
         self.provide_boxes(tx, &mut relationship, &profile)?;
+        let counter = relationship.counter_to_tell(tx)?;
         let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
             || relationship.boxes.is_untold
+            || relationship.told_counter != counter
             || domain::is_untold(tx, relationship.id)?
             || sets::is_untold(tx, relationship.id)?;
         if stale {
-            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
-                .with_some(sets::tell(tx, relationship.id)?)
-                .with_some(restore_key::tell(tx, &relationship)?)
-                .with_some(relationship.box_list());
+            let extras =
+                Extras::of(domain::tell(tx, &relationship)?.as_ref()).with_some(sets::tell(tx, relationship.id)?);
+            let extras = relationship.add_home(tx, extras)?;
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
             (relationship.told_profile, relationship.boxes.is_untold) = (Some(profile), false);
+            relationship.told_counter = counter;
             relationship.save(tx);
         }
         Ok(())
@@ -264,6 +271,9 @@ impl Live {
                     peer => self.pair_if_both(tx, peer)?,
                 },
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
+                Note::Recall(id) => drop(self.recalling.changed.insert(id)),
+                Note::Believed(id) => self.sessions.pause_ended(id),
+                Note::Described(id) => rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?,
                 Note::PauseDue => self.probes.next_at = Some(tx.now.running),
                 Note::ProfileChanged => self.tell_where_we_are(tx)?,
                 Note::MarketsChanged => self.markets_changed(tx)?,
@@ -273,7 +283,11 @@ impl Live {
                 }
                 Note::Reached(limit, peer) => drop(self.reached.insert(limit, (tx.wall(), peer))),
                 Note::Uninvited(id) => self.uninvite(tx, id)?,
-                Note::Ended(id) => self.press_end(tx, &Relationship::load(tx, id)?)?,
+                Note::Ended(id) => {
+                    let peer = Relationship::load(tx, id)?;
+                    self.uses.report_last(tx, &peer)?;
+                    self.press_end(tx, &peer)?;
+                }
                 Note::Served { peer, body, value } => {
                     self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
                 }
@@ -288,6 +302,7 @@ impl Live {
             return Ok(());
         }
         let profile = self.profile(&relationship);
+        relationship.told_counter = relationship.counter_to_tell(tx)?;
         relationship.confirm(tx, profile.clone());
         capability_entries::begin_log(tx, &relationship, &Paired { profile })?;
         self.keep_in_touch(tx, &relationship);
@@ -373,4 +388,21 @@ impl Live {
         }
         Ok(())
     }
+}
+
+/// Does what waits until a peer is known to be there.
+pub(super) fn heard_from(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
+    if !relationship.is_doubted() {
+        relationship.forget_lost_box(tx)?;
+    }
+
+    if relationship.live_seed.is_none() && relationship.state != PeerState::Pending {
+        relationship.leave_legacy_keys(tx);
+        for grant in Grant::with(tx, relationship.id)? {
+            if grant.direction == Direction::Given && !grant.awaited().is_empty() {
+                Recalls::add_loan(tx, &grant)?;
+            }
+        }
+    }
+    Ok(())
 }

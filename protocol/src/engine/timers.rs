@@ -53,6 +53,7 @@ const TIMERS: &[(Runs, Left, Work)] = &[
         Live::announce,
     ),
     (Runs::WhenDue, |live, _| at_once(live.review.is_some()), Live::review_boxes),
+    (Runs::WhenDue, |live, now| running(live.recalling.keeper.next_at(), now), Live::attempt_recall),
     (Runs::WhenDue, |live, now| running(live.keeper.next_at(), now), Live::keep),
     (Runs::EveryTick, |live, now| running(live.dialler.next_at(), now), Live::dial),
 ];

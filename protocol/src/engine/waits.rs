@@ -31,6 +31,16 @@ pub struct Telling {
     /// The reason to report if the entry is not acknowledged in time.
     pub because: Hindrance,
     pub posting: Posting,
+    /// Set if a recall carries the same news.
+    pub recall: Option<Recalling>,
+}
+
+/// How far the recall of a command's revocations has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Recalling {
+    pub posting: Posting,
+    /// Whether the peer takes no entry of ours, but may well answer the recall in time.
+    pub awaits_receipt: bool,
 }
 
 /// How far a kept message with a command's entries has come.
@@ -42,6 +52,14 @@ pub enum Posting {
     Awaited,
     UnderWay,
     Stored,
+    /// No market took it.
+    Refused,
+}
+
+impl Posting {
+    fn is_over(self) -> bool {
+        matches!(self, Self::No | Self::Stored | Self::Refused)
+    }
 }
 
 struct Wait {
@@ -125,11 +143,34 @@ impl Waits {
             if telling.relationship == relationship && telling.posting == from {
                 telling.posting = to;
                 if to == Posting::Stored {
-                    *delivery = Delivery::Kept;
+                    *delivery = Delivery::Kept.max(*delivery);
                 }
             }
         }
         self.reply_to(tx, Wait::is_over);
+    }
+
+    /// Like [`Self::advance`], for the post of a recall.
+    pub fn advance_recall(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, from: Posting, to: Posting) {
+        for (recall, delivery) in self.recalls_to(relationship).filter(|(recall, _)| recall.posting == from) {
+            recall.posting = to;
+            if to == Posting::Stored {
+                *delivery = Delivery::Kept.max(*delivery);
+            }
+        }
+        self.reply_to(tx, Wait::is_over);
+    }
+
+    /// Records a peer's receipt of all that we have recalled.
+    pub fn recalled(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        self.recalls_to(relationship).for_each(|(_, delivery)| *delivery = Delivery::Delivered);
+        self.reply_to(tx, Wait::is_over);
+    }
+
+    fn recalls_to(&mut self, relationship: RelationshipId) -> impl Iterator<Item = (&mut Recalling, &mut Delivery)> {
+        let told = self.waits.iter_mut().flat_map(|wait| &mut wait.told);
+        let to_peer = told.filter(move |(telling, _)| telling.relationship == relationship);
+        to_peer.filter_map(|(telling, delivery)| Some((telling.recall.as_mut()?, delivery)))
     }
 
     /// Stops waiting for a peer that disconnected.
@@ -237,14 +278,21 @@ impl Waits {
 
 impl Wait {
     fn is_over(&self) -> bool {
-        let is_settled =
-            |telling: &Telling| telling.sequence.is_none() && matches!(telling.posting, Posting::No | Posting::Stored);
+        let is_settled = |telling: &Telling| {
+            let is_recall_over = telling.recall.is_none_or(|recall| recall.posting.is_over() && !recall.awaits_receipt);
+            telling.sequence.is_none() && telling.posting.is_over() && is_recall_over
+        };
         self.told.iter().all(|(telling, delivery)| *delivery == Delivery::Delivered || is_settled(telling))
     }
 
     fn reply(self, tx: &mut Tx<'_>) {
         let told = self.told.into_iter().map(|(telling, state)| {
-            let because = (state != Delivery::Delivered).then_some(telling.because);
+            let is_refused = telling.recall.map_or(telling.posting, |recall| recall.posting) == Posting::Refused;
+            let because = match state {
+                Delivery::Queued if is_refused && telling.because == Hindrance::Offline => Some(Hindrance::Market),
+                Delivery::Queued | Delivery::Kept => Some(telling.because),
+                Delivery::Delivered | Delivery::Confirmed => None,
+            };
             DeliveryStatus { peer: telling.peer, state, because }
         });
         tx.effect(Effect::Reply { ticket: self.ticket, outcome: Ok((self.output, told.collect())) });
@@ -265,6 +313,7 @@ mod tests {
             sequence: Some(sequence),
             because: Hindrance::Unanswered,
             posting: Posting::No,
+            recall: None,
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         let mut waits = Waits::default();

@@ -149,14 +149,20 @@ impl Task for List {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<View>> {
         let mut views = Vec::new();
-        for (key, breach) in tx.scan_all::<Breach>(&Key::table(Table::Breaches))? {
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
-            let selectors: Vec<Selector> = breach.touched.iter().map(|(_, selector)| selector.clone()).collect();
-            let still_lent = crate::sharing::revocation::still_lent(tx, peer.id, &selectors)?
-                .into_iter()
-                .map(|(_, one)| one)
-                .collect();
-            views.push(View { id: shown(key.last_id()), peer: peer.petname, breach, still_lent });
+        let all = tx.scan_all::<Breach>(&Key::table(Table::Breaches))?;
+        // A peer chooses how many grants there are to read, so they are read once for all its notices.
+        for notices in all.chunk_by(|(one, _), (next, _)| one.sixteen(0) == next.sixteen(0)) {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(notices[0].0.sixteen(0)))?;
+            let mut lent = Vec::new();
+            for grant in Grant::open_with(tx, peer.id)?.iter().filter(|grant| grant.is_lending(tx.wall())) {
+                lent.extend(grant.selectors_at(&grant.live_selectors()));
+            }
+            for (key, breach) in notices {
+                let is_touched = |one: &&Selector| breach.touched.iter().any(|(_, touched)| overlap(one, touched));
+                let still_lent = lent.iter().filter(is_touched).cloned().collect();
+                let breach = breach.clone();
+                views.push(View { id: shown(key.last_id()), peer: peer.petname.clone(), breach, still_lent });
+            }
         }
         views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
         Ok(views)

@@ -15,7 +15,7 @@ use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
     state::{DETAILS, Detail, DeviceState, Loan},
-    tasks::{AskToTakeBack, DeviceView, List, Mark, Tend},
+    tasks::{AskToTakeBack, DeviceLoan, DeviceView, List, Mark, Tend},
 };
 use crate::{
     model::{
@@ -37,7 +37,10 @@ use crate::{
         table::{Key, Table},
         tx::{Misbehaviour, Note, StepResult, Tx},
     },
-    wire::{extras::WithinLimits, header::Hash},
+    wire::{
+        extras::{UndeliveredLoan, UndeliveredLoans, WithinLimits},
+        header::Hash,
+    },
 };
 
 /// How far a link has come.
@@ -85,6 +88,8 @@ struct DeviceRow {
     ours: Vec<String>,
     /// The details that we have removed, and when. What the device wrote before that is not kept here.
     removed: Vec<(String, Timestamp)>,
+    /// Which loans of `theirs` have not reached their holders, or whose end has not.
+    undelivered: Vec<UndeliveredLoan>,
 }
 
 impl Coded for DeviceRow {}
@@ -188,6 +193,7 @@ impl EntryHandler for DeviceEntry {
                 let mut state = state.ok_or(Misbehaviour::Malformed)?;
                 state.details.retain(|it| row.removed.iter().all(|(field, at)| *field != it.field || *at < it.at));
                 row.requested.retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
+                row.undelivered = said.extras().get::<UndeliveredLoans>().unwrap_or_default().0;
                 row.theirs = Some((state, tx.wall()));
                 row.save_shredding(tx, peer.id)?;
             }

@@ -10,7 +10,7 @@ use crate::{
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
         relationship::Relationship,
-        restore_key, watch_event,
+        watch_event,
     },
     sharing::{
         grant::{Ended, Grant},
@@ -39,7 +39,8 @@ impl EntryHandler for Paired {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         peer.confirmed_there = true;
-        peer.describe(said.body().profile.clone(), said.extras());
+        peer.describe(said.body().profile.clone(), said.extras(), tx.wall());
+        peer.their_live = said.extras().get();
         domain::plan_check(tx, peer)?;
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
         peer.save(tx);
@@ -67,9 +68,10 @@ impl EntryHandler for Profile {
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        peer.describe(said.body().clone(), said.extras());
+        peer.describe(said.body().clone(), said.extras(), tx.wall());
         domain::plan_check(tx, peer)?;
-        restore_key::heard(tx, peer, said.extras().get())?;
+        peer.learn_live_key(said.extras().get());
+        tx.note(Note::Described(peer.id));
         peer.save(tx);
         Ok(())
     }

@@ -19,7 +19,6 @@ pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
 pub use entries::{Answered, Explanation, Requested, Right, Step, names};
 pub use parcel::{Fetch, Parcel, Part, Transfer};
 use rows::Slot;
-pub(crate) use rows::note_restore;
 use serde::{Deserialize, Serialize};
 pub use tasks::{Arrived, List, ListWaiting, New, Reply, Show, View};
 pub(crate) use tasks::{needs_letters, view};
@@ -248,6 +247,15 @@ fn offer(
 pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
     all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
+}
+
+/// When we last asked a peer to erase what it has about us.
+pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
+    let requests = Request::with(tx, peer)?;
+    let erasures = requests.iter().filter(|request| request.is_ours && request.body.right == Right::Erase);
+    Ok(erasures
+        .map(|request| request.end.as_ref().map_or(request.body.asked, |end| end.at.max(request.body.asked)))
+        .max())
 }
 
 impl Case for Request {

@@ -3,7 +3,8 @@
 //! A text travels as the payload of its entry, so no log keeps it, and removing its row leaves nothing of it. A message
 //! that the reader does not take is answered by `Notice::Dropped`, which does not say why.
 //!
-//! One of ours goes `Waiting -> Delivered | NotDelivered | Unconfirmed`.
+//! One of ours goes `Waiting -> Kept -> Delivered | NotDelivered | Unconfirmed`. If the peer is restored from a backup
+//! that lacks it, it waits again, and is resent once the peer's pause is over.
 
 mod records;
 mod tasks;
@@ -19,19 +20,21 @@ pub use self::{
 use crate::{
     model::{
         codec::Coded,
-        id::RelationshipId,
-        limits::{MESSAGES_HEARD_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
+        id::{LogId, RelationshipId},
+        limits::{MESSAGES_HEARD_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
         time::Timestamp,
     },
     peer::{
         budget::{self, Budget},
+        capabilities::unless_too_old,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
-        log,
+        incarnation, log,
         relationship::Relationship,
         watch_event,
     },
     sharing::feed,
     step::{
+        command::PeerState,
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -42,6 +45,9 @@ use crate::{
 /// How many of our entries are remembered. A notice about one may come a little after its acknowledgement.
 const RECENT_MAX: usize = 2 * MESSAGES_WAITING_MAX;
 
+/// How many of a thread's newest messages are looked at after the peer's restore.
+const RESENT_MAX: usize = 1_000;
+
 /// What became of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
@@ -51,8 +57,10 @@ pub enum MessageState {
     Waiting,
     Delivered,
     NotDelivered,
-    /// A restore or the end of the relationship came before its acknowledgement, and it is not resent.
+    /// Our own restore or the end of the relationship came before its acknowledgement, and it is not resent.
     Unconfirmed,
+    /// It is waiting at a market.
+    Kept,
 }
 
 impl MessageState {
@@ -76,6 +84,8 @@ pub struct Message {
     /// An acknowledgement writes no row, so a stored `Waiting` is only true while our log agrees.
     pub state: MessageState,
     pub text: String,
+    /// The entry of ours that last carried it.
+    pub sent_in: Option<(LogId, u64)>,
 }
 
 impl Coded for Message {}
@@ -95,6 +105,8 @@ struct Thread {
     heard: u32,
     /// Our newest messages in our present log, each as its entry's sequence and its number.
     recent: Vec<(u64, u64)>,
+    /// The numbers of our messages that wait for the end of the peer's pause, oldest first.
+    unsent: Vec<u64>,
 }
 
 impl Coded for Thread {}
@@ -135,6 +147,19 @@ impl Thread {
         self.save(tx, peer)
     }
 
+    /// Appends a message of ours to our log. The caller stores the message and the thread.
+    fn send(&mut self, tx: &mut Tx<'_>, peer: &Relationship, message: &mut Message) -> StepResult<()> {
+        let sequence = log::append(tx, peer, &Said {}, Some(message.text.as_bytes()))?;
+        message.sent_in = Some((log::own(tx, peer)?.log, sequence));
+
+        if self.recent.len() == RECENT_MAX {
+            self.recent.remove(0);
+        }
+        self.recent.push((sequence, message.number));
+        self.sent += 1;
+        Ok(())
+    }
+
     /// Those of `recent` that the peer has not acknowledged.
     fn waiting(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(u64, u64)>> {
         let acknowledged = log::own(tx, peer)?.acknowledged;
@@ -151,12 +176,18 @@ impl WithinLimits for Said {
 impl EntryHandler for Said {
     type Row = ();
     const LINES: Lines = &[("log-message", &[])];
-    // An answer after the end would let a forgotten company keep a person's node dialling it.
-    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+    const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Beyond the day's number not even a notice is sent, or the peer could grow our log without limit.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        Ok((Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
+        // An older copy of our home acknowledges a message, so it shows it too. In any other frozen or closed
+        // relationship an entry of ours has told the writer that no more are taken.
+        let is_taken = match peer.state {
+            PeerState::Frozen => peer.is_superseded(),
+            PeerState::Closed => false,
+            PeerState::Pending | PeerState::Paired | PeerState::Restored => true,
+        };
+        Ok((is_taken && Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -168,7 +199,11 @@ impl EntryHandler for Said {
             && Budget::Messages.charge(tx, peer, budget::ROW_BYTES + text.len() as u64)?.is_some()
         {
             let (number, at) = (thread.last + 1, said.at().max(peer.since).min(tx.wall()));
-            thread.add(tx, peer.id, &Message { number, at, state: MessageState::Received, text: text.to_owned() })?;
+            thread.add(
+                tx,
+                peer.id,
+                &Message { number, at, state: MessageState::Received, text: text.to_owned(), sent_in: None },
+            )?;
             watch_event::of_peer(tx, peer, "message");
             return Ok(feed::moved(tx, peer.id)?);
         }
@@ -186,18 +221,82 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: RelationshipId, notice: &Notice) -> S
     sent.map_or(Ok(()), |(_, number)| give_up(tx, peer, number, MessageState::NotDelivered))
 }
 
-/// Withdraws the messages that wait, because our log ends or the peer has ended the relationship.
+/// Withdraws the messages that wait, because our log ends or the peer takes no more of them.
 pub(crate) fn recall(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let thread = Thread::of(tx, peer.id)?;
-    if thread.recent.is_empty() {
+    let mut thread = Thread::of(tx, peer.id)?;
+    if thread.recent.is_empty() && thread.unsent.is_empty() {
         return Ok(());
     }
+
     let own = peer.id.scope(log::own(tx, peer)?.log);
     for (sequence, number) in thread.waiting(tx, peer)? {
         log::drop_payload(tx, own, sequence);
         give_up(tx, peer.id, number, MessageState::Unconfirmed)?;
     }
-    Thread { recent: Vec::new(), ..thread }.save(tx, peer.id)
+    thread.recent.clear();
+
+    if peer.state == PeerState::Restored {
+        // They may have been sent since our backup was made.
+        for number in std::mem::take(&mut thread.unsent) {
+            give_up(tx, peer.id, number, MessageState::Unconfirmed)?;
+        }
+    }
+    thread.save(tx, peer.id)
+}
+
+/// Has those of our messages wait again that the backup of a restored peer lacks. Those up to `erased_through` stay
+/// out, since the peer was asked to erase them.
+pub(crate) fn resend_lost(tx: &mut Tx<'_>, peer: &Relationship, erased_through: Option<Timestamp>) -> StepResult<()> {
+    let Some(first) = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)? else { return Ok(()) };
+    let logs: Vec<LogId> = incarnation::logs(tx, peer)?.into_iter().map(|(log, _)| log).collect();
+    let position = |(log, sequence): (LogId, u64)| Some((logs.iter().position(|known| *known == log)?, sequence));
+    let Some(backup_has) = position((first.acknowledged.log, first.acknowledged.sequence)) else { return Ok(()) };
+
+    let mut lost = Vec::new();
+    for (key, message) in tx.scan::<Message>(&Key::messages_of(peer.id), None, RESENT_MAX)? {
+        let is_lacking = message.sent_in.and_then(position).is_some_and(|sent| sent > backup_has);
+        if is_lacking && message.state != MessageState::NotDelivered && Some(message.at) > erased_through {
+            lost.push(message.number);
+            tx.put(&key, &Message { state: MessageState::Waiting, ..message });
+        }
+    }
+    if lost.is_empty() {
+        return Ok(());
+    }
+
+    let mut thread = Thread::of(tx, peer.id)?;
+    thread.unsent.extend(lost);
+    thread.unsent.sort_unstable();
+    thread.unsent.dedup();
+    thread.save(tx, peer.id)?;
+    release(tx, peer)
+}
+
+/// Sends the messages that waited for the end of a pause, as far as the limits of a day and of waiting ones allow.
+pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    // Only a restore makes messages wait, and it ends the first log.
+    if !peer.gets_values() || log::own(tx, peer)?.log == peer.my_log {
+        return Ok(());
+    }
+
+    let mut thread = Thread::of(tx, peer.id)?;
+    let room_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent) as usize;
+    let room = MESSAGES_WAITING_MAX.saturating_sub(thread.waiting(tx, peer)?.len()).min(room_today);
+    let numbers: Vec<u64> = thread.unsent.drain(..room.min(thread.unsent.len())).collect();
+    if numbers.is_empty() {
+        return Ok(());
+    }
+
+    for number in numbers {
+        let key = Key::message(peer.id, number);
+        // It may have been erased meanwhile.
+        let Some(mut message) = tx.get::<Message>(&key)? else { continue };
+        if unless_too_old(thread.send(tx, peer, &mut message))?.is_none() {
+            message.state = MessageState::NotDelivered;
+        }
+        tx.put(&key, &message);
+    }
+    Ok(thread.save(tx, peer.id)?)
 }
 
 fn give_up(tx: &mut Tx<'_>, peer: RelationshipId, number: u64, state: MessageState) -> StoreResult<()> {
@@ -206,6 +305,27 @@ fn give_up(tx: &mut Tx<'_>, peer: RelationshipId, number: u64, state: MessageSta
         tx.put(&key, &Message { state, ..message });
     }
     Ok(())
+}
+
+/// How many messages were ever stored, in all threads.
+pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
+    Ok(tx.get::<LastPlace>(&Key::meta("threads"))?.unwrap_or_default().0)
+}
+
+/// Deletes the messages that a peer wrote, for a backup that they would crowd out.
+pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    let messages = tx.scan_all::<Message>(&Key::messages_of(peer))?;
+    let received = Vec::from_iter(messages.iter().filter(|(_, message)| message.state == MessageState::Received));
+    if received.is_empty() {
+        return Ok(());
+    }
+    received.iter().for_each(|(key, _)| tx.delete(key));
+
+    let mut thread = Thread { awaits_answer: false, ..Thread::of(tx, peer)? };
+    if received.len() == messages.len() {
+        thread.listed = None;
+    }
+    thread.save(tx, peer)
 }
 
 /// Whether this entry of our present log carries a message.

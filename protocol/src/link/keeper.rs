@@ -11,7 +11,7 @@ use std::{
 use crate::{
     link::shares::{self, Shares},
     model::{
-        id::{OutboundId, RelationshipId},
+        id::{LogId, OutboundId, RelationshipId},
         time::Timestamp,
     },
     wire::header::Hash,
@@ -30,6 +30,10 @@ pub(crate) struct Flight {
     pub(crate) peer: RelationshipId,
     pub(crate) digest: Hash,
     pub(crate) at: Timestamp,
+    /// Our log when it was written.
+    pub(crate) log: LogId,
+    /// How far it carries our log, or our list of recalls.
+    pub(crate) through: u64,
     /// The newest entry of the peer that it acknowledges.
     pub(crate) acknowledges: Hash,
     pub(crate) size_bytes: usize,
@@ -153,7 +157,15 @@ mod tests {
     fn a_peer_that_always_calls_for_a_large_post_gets_its_share_and_a_revocation_still_goes_at_once() {
         let (peer, mut keeper) = (RelationshipId::from_bytes([1; 16]), Keeper::new(Duration::ZERO));
         let (at, size_bytes) = (Timestamp::default(), 768 * 1_024);
-        let flight = Flight { peer, digest: [0; 32], at, acknowledges: [0; 32], size_bytes };
+        let flight = Flight {
+            peer,
+            digest: [0; 32],
+            at,
+            log: LogId::from_bytes([0; 16]),
+            through: 0,
+            acknowledges: [0; 32],
+            size_bytes,
+        };
         let (mut posted_bytes, day) = (0, Duration::from_secs(86_400));
         keeper.plan(peer, Duration::ZERO);
         while let Some(now) = keeper.next_at().filter(|at| *at < day) {

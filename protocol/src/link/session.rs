@@ -66,6 +66,8 @@ pub struct Session {
     sent: u64,
     /// The value of `have` when our newest request was built.
     had: u64,
+    /// The peer has ended a pause, so entries that it refused just before are sent once more.
+    is_pause_over: bool,
     /// The other side has sent its `have` in this session.
     has_peer_position: bool,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
@@ -538,11 +540,20 @@ impl Sessions {
         session.have = session.have.max(have);
         more |= progress && session.have + 1 < next;
         if !session.under_way && session.sent > session.have {
-            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived out of order.
-            more |= session.have > session.had;
+            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived out of order. If not,
+            // it takes none for now, and sending more would never end.
+            more = progress || session.have > session.had || std::mem::take(&mut session.is_pause_over);
             session.sent = session.have;
         }
         more
+    }
+
+    /// Sends what a peer did not take while it had paused us.
+    pub fn pause_ended(&mut self, relationship: RelationshipId) {
+        if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
+            session.is_pause_over = true;
+            session.wanted = true;
+        }
     }
 
     /// Records the time of the head that we rely on. It goes back when a longer log comes from a corrected clock.

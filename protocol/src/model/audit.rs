@@ -67,8 +67,10 @@ pub enum Deed {
     Connected,
     /// An employee ended the relationship.
     Disconnected,
-    /// An employee changed anything else.
+    /// An employee changed anything else. The line names the operation.
     Changed,
+    /// An employee tried an operation or a screen that their role does not allow. The line names it.
+    Refused,
 }
 
 impl Deed {
@@ -92,13 +94,16 @@ pub struct Actor {
     pub kind: ActorKind,
     pub id: [u8; 16],
     pub name: String,
+    /// The name of the operation that a login has called, such as `mute_peer`.
+    #[serde(skip)]
+    pub operation: Option<&'static str>,
 }
 
 impl Actor {
     /// An employee. The engine looks the name up, and refuses the command if the login is gone.
     #[must_use]
     pub fn login(id: LoginId) -> Self {
-        Self { kind: ActorKind::Login, id: id.into(), name: String::new() }
+        Self { kind: ActorKind::Login, id: id.into(), ..Self::default() }
     }
 
     /// The id of its login, if it is an employee.
@@ -123,7 +128,7 @@ pub struct Line {
     pub count: u64,
     /// It is absent if none was named, or if the line stands for several.
     pub purpose: Option<Purpose>,
-    /// The first of the paths that were read.
+    /// The first of the paths that were read, of the records that were given, or of the operations that were called.
     pub paths: Vec<String>,
 }
 

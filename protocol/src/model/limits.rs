@@ -165,6 +165,9 @@ pub const PEER_BUDGET_BYTES: u64 = 4 << 20;
 pub(crate) const CUSTOMER_LOG_BYTES: u64 = 256 << 20;
 /// The size of one peer's log at a person. It holds the largest answer to a rights request.
 pub(crate) const PEER_LOG_BYTES: u64 = 4 << 30;
+/// The size of one peer's log on a phone, which holds its whole home in memory. Its growth allows a report of uses
+/// every hour and a few invoices a month.
+pub const PHONE_LOG_BYTES: u64 = 16 << 20;
 /// Each of these budgets grows by this fraction in every [`REKEY_EVERY`] since the pairing, so that none ends an old
 /// relationship. A rule that lends every day as often as it may uses about that much.
 pub(crate) const BUDGET_GROWTH: u64 = 8;
@@ -227,6 +230,14 @@ pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
 pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
 /// The plaintext of a recall, about 500 loans of an address. Its padding makes it 16 KiB, so its post is a small one.
 pub const RECALL_MAX_BYTES: usize = 16_000;
+/// The last sweeps of its own that a lender names in a grant. An earlier one has long arrived or expired.
+pub const SWEEPS_NAMED_MAX: usize = 8;
+/// The sweeps of a lender that a holder knows by their ids. It knows earlier ones by their time.
+pub(crate) const SWEEPS_REMEMBERED_MAX: usize = 32;
+/// How long revocations also go to a box that the peer no longer lists: the longest lease.
+pub(crate) const FORMER_BOXES_KEPT: Duration = LEASE_MAX;
+/// Most such boxes of one peer: those of two lists.
+pub(crate) const FORMER_BOXES_MAX: usize = 2 * PEER_BOXES_MAX;
 /// Nothing more is cut for a peer that is away once so many entries wait for it.
 pub const KEPT_AHEAD_MAX: u64 = 64;
 /// Or once they have this size.

@@ -386,12 +386,15 @@ refusals! {
     NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
     /// The field is lent for several purposes, and the read names none.
     SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
+    MixedAddress { peer: Text, record: Text } = "mixed-address", Conflict;
     /// The field is lent for `purposes`, and the read names another.
     OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
     /// The peer lends nothing of that record.
     NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
     /// We lend that peer nothing under the selector, or nothing at all if none is named.
     NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
+    /// This copy of the home lists no such loan, but another copy may have made one.
+    LoansUnlisted { peer: Text } = "loans-unlisted", NotFound;
     /// The peer took it back.
     TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
     /// We gave it back.
@@ -430,6 +433,8 @@ refusals! {
     GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
     /// The lease has run out, because the lender has not been heard for too long.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
+    /// The lender was restored from a backup, and nothing renews the lease until its pause ends.
+    LenderPaused { peer: Text, until: Time } = "lender-paused", LeaseOver;
     /// The lender is connected, but its clock is too far from ours to renew the lease.
     ClocksDiffer { peer: Text, minutes: Number } = "clocks-differ", LeaseOver;
     /// The field is lent, but its value has not arrived yet.

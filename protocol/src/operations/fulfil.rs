@@ -330,7 +330,7 @@ impl Task for Fulfil {
         let peer = Relationship::load(tx, request.relationship)?;
         // A parcel can be held back until the asker's identity is settled, but an erasure or correction for a thief
         // could not be undone.
-        if matches!(right, Right::Erase | Right::Rectify) && parcel::held_until(tx, &peer)?.is_some() {
+        if matches!(right, Right::Erase | Right::Rectify) && parcel::is_withheld(&peer) {
             return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
         }
         if Parcel::find(tx, peer.id, request.body.request)?.is_some_and(|one| one.transfer() != Transfer::Complete) {

@@ -12,6 +12,7 @@
 //! `Resumed`, lists the cases that its writer knows to be open. A grant that the other side no longer lists ends.
 //! Nothing else is taken on trust. The restored side's grants are suspended until the person resumes them.
 
+pub(crate) mod beginning;
 pub(crate) mod claim;
 pub(crate) mod former_keys;
 pub(crate) mod giving;
@@ -22,7 +23,7 @@ use statement::stated;
 pub(crate) use statement::{has_begun, resume, resumed};
 
 use crate::{
-    dispatch::{capability_entries, cases},
+    dispatch::cases,
     model::{
         id::{LogId, RelationshipId},
         limits::RESTORES_AHEAD_MAX,
@@ -37,7 +38,7 @@ use crate::{
         relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing},
         restore_key,
     },
-    sharing::grant::Grant,
+    sharing::{grant::Grant, recalls::Recalls},
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
@@ -167,12 +168,21 @@ fn begin_one(
     signer: Option<&SigningIdentity>,
 ) -> StepResult<()> {
     let was_restored = relationship.state == PeerState::Restored;
-    let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
+    let older = relationship.is_superseded();
+    if relationship.state == PeerState::Pending {
+        return Ok(relationship.erase(tx)?);
+    }
+
+    // Another home may come from the same backup, and must share no box and no slot with this one.
+    relationship.renew_live_seed(tx.rng);
+    relationship.save(tx);
+    Recalls::change_slot_of(tx, relationship.id)?;
+    tx.delete(&Key::postings(relationship.id));
+
     match relationship.state {
-        PeerState::Pending => return Ok(relationship.erase(tx)?),
         PeerState::Frozen if !older => return Ok(()),
-        PeerState::Frozen | PeerState::Paired | PeerState::Restored => relationship.state = PeerState::Restored,
         PeerState::Closed => {}
+        _ => relationship.state = PeerState::Restored,
     }
     let Some(mut incarnation) = Incarnation::of(tx, &relationship)? else {
         relationship.freeze(tx, Freeze::WeAreOlder);
@@ -190,11 +200,9 @@ fn begin_one(
     incarnation.save(tx, relationship.id);
     forget_what_was_told(&mut relationship);
     relationship.save(tx);
-    capability_entries::begin_log(tx, &relationship, &known)?;
+    beginning::write_restored(tx, &relationship, &known, signer)?;
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
-    } else if let Some(signer) = signer {
-        restore_key::sign(tx, &relationship, signer)?;
     }
     if kind == NodeKind::Vendor && relationship.can_be_dialled() {
         tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
@@ -225,12 +233,17 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
     // The peer was restored too, and began this log before our backup. Its statement from then still applies.
     let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
-    if !known {
+    if known {
+        log::recover_their_chain(tx, relationship, offer)?;
+    } else {
         let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
         if is_used {
             return Err(Misbehaviour::NotAllowed.into());
         }
         incarnation.renew_theirs(tx, relationship, offer)?;
+    }
+    if relationship.live_seed.is_none() {
+        relationship.leave_legacy_keys(tx);
     }
     if !incarnation.waits {
         incarnation.renewals += 1;
@@ -254,7 +267,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
 /// alone proves nothing. The offer must be the one that began the log.
 pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<bool> {
     let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
-    let began_it = first.is_some_and(|first| log::acknowledged_by_first(relationship, offer, &first).is_ok());
+    let began_it = first.is_some_and(|first| log::open_first(relationship, offer, &first).is_ok());
     Ok(began_it && is_resumed(tx, relationship)?)
 }
 

@@ -16,7 +16,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
-    peer::{about, domain, markets, pairing::code, restore_key},
+    peer::{
+        about, domain, markets,
+        pairing::{code, entrances},
+        restore_key,
+    },
     sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
         shared::{self, Membership, Sort},
@@ -36,6 +40,7 @@ const SORTS: &[Sort] = &[
     restore_key::SHARED,
     mirror::SHARED,
     markets::SHARED,
+    entrances::SHARED,
     code::SHARED,
     offers::SHARED,
     records::SHARED,

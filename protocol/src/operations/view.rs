@@ -8,11 +8,16 @@ pub mod stepwise;
 mod tasks;
 mod unrecognised;
 
-use std::{cmp::Reverse, collections::BTreeMap, mem, time::Duration};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, btree_map::Entry},
+    mem,
+    time::Duration,
+};
 
 pub use self::{
     check::{Verify, verify_counts},
-    latest::Latest,
+    latest::{Latest, Recent},
     tasks::*,
 };
 use crate::{
@@ -41,19 +46,20 @@ use crate::{
         ask::Ask,
         delivery, gift,
         grant::{Ended, Grant, hex},
+        status::Evidence,
         suspended, usage,
     },
     step::{
         command::{
-            AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing, Missing,
-            Page, PeerState, PeerView, Purge, Recipient, Unconfirmed, Untold, Via, Whose,
+            AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView,
+            Listing, Missing, Page, PeerState, PeerView, Purge, Recipient, Unconfirmed, Untold, Via, Whose,
         },
         store::StoreResult,
         table::{Key, Table},
         task::Task,
         tx::{StepError, StepResult, Tx},
     },
-    wire::body::{Paired, Profile},
+    wire::body::{Paired, Profile, WireBody},
 };
 
 /// The message ids of all lines in views, each with the names of its arguments. The message catalogues must cover them.
@@ -142,7 +148,7 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         online: sessions.is_live(relationship.id),
         via: sessions.of(relationship.id).map(|id| if id.link.is_through_market() { Via::Market } else { Via::Direct }),
         markets: relationship.boxes.shared().map(|(market, _)| market.url).collect(),
-        other_markets: relationship.boxes.unshared(),
+        other_markets: relationship.other_markets(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their.last_seen,
         lease_until,
@@ -153,6 +159,8 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
+        may_hold_unlisted: relationship.state != PeerState::Closed
+            && crate::sharing::recalls::may_lack_loans(tx, relationship)?,
         needs_letters: confirmed && needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.addresses(),
@@ -166,37 +174,79 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
 
 /// What a peer can still read, because it has not heard that it was taken back or removed.
 pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Untold>> {
-    // An older copy of a home cannot know what the peer has received or how long it can read. It shows a different
-    // message.
-    if matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
-        return Ok(None);
-    }
-    let (own, now) = (log::own(tx, relationship)?, tx.wall());
-    let waits = own.is_ahead() || tx.has_any(&Key::overdue_of(relationship.id))?;
+    let now = tx.wall();
+    let waits = log::own(tx, relationship)?.is_ahead()
+        || tx.has_any(&Key::overdue_of(relationship.id))?
+        || tx.has(&Key::recalls(relationship.id))?;
     let grants = if waits { Grant::with(tx, relationship.id)? } else { Grant::open_with(tx, relationship.id)? };
+    let evidence = if waits { Some(Evidence::of(tx, relationship)?) } else { None };
+
     let mut all: Option<Untold> = None;
     for grant in grants.iter().filter(|grant| grant.direction == Direction::Given) {
-        let awaited = if waits && grant.is_untold(&own, now) { grant.awaited() } else { Vec::new() };
-        let taken_back = awaited.into_iter().filter_map(|place| grant.lent(place));
-        let mut ended: Vec<_> =
-            taken_back.map(|lent| (lent.selector.clone(), lent.taken_back.unwrap_or(now))).collect();
-        if grant.is_active(now) && grant.delivered_through > 0 {
-            let removed = delivery::unheard_removals(tx, relationship, grant)?;
-            ended.extend(removed.into_iter().map(|selector| (selector, Timestamp::default())));
+        let mut ended = Vec::new();
+        if let Some(evidence) = evidence.as_ref().filter(|evidence| evidence.is_untold(grant, now)) {
+            let unconfirmed = grant.selectors.iter().filter(|lent| !lent.purged);
+            for lent in unconfirmed.filter(|lent| grant.ended.is_some() || lent.taken_back.is_some()) {
+                ended.push((lent.selector.clone(), lent.taken_back.unwrap_or(now), evidence.of_end(grant)));
+            }
         }
-        for (selector, at) in ended {
-            let since = log::theirs(tx, relationship)?.last_contact().unwrap_or(relationship.since);
-            let Some(until) = grant.readable_until(Some((since, Timestamp::NEVER))) else { break };
-            let (since, none) = (since.min(now), Timestamp::default());
-            let untold = all.get_or_insert(Untold { selectors: Vec::new(), ended: since, since, readable_until: none });
-            untold.readable_until = untold.readable_until.max(until);
-            untold.ended = untold.ended.max(at.min(now));
+        // A superseded copy cannot know what the peer has received.
+        if grant.is_active(now) && grant.delivered_through > 0 && !relationship.is_superseded() {
+            for selector in delivery::unheard_removals(tx, relationship, grant)? {
+                let stage = Evidence::of(tx, relationship)?.of_grant(tx, grant)?;
+                ended.push((selector, Timestamp::default(), stage));
+            }
+        }
+
+        for (selector, at, stage) in ended {
+            let since = last_contact(tx, relationship)?;
+            // Another copy of this home may renew the lease.
+            let may_be_renewed = evidence.as_ref().is_some_and(|evidence| evidence.may_lack_loans);
+            let renewed = if may_be_renewed { now } else { since };
+            let Some(until) = grant.readable_until(Some((renewed, Timestamp::NEVER))) else { break };
+
+            let untold = all.get_or_insert_with(|| Untold::since(since.min(now)));
+            untold.add(at.min(now), until, stage);
             if !untold.selectors.contains(&selector) {
                 untold.selectors.push(selector);
             }
         }
     }
-    Ok(all)
+
+    let Some(evidence) = evidence else { return Ok(all) };
+    if evidence.may_lack_loans
+        && let Some((stage, at)) = evidence.recalls.delivery_of_sweep(tx, relationship)?
+    {
+        let since = last_contact(tx, relationship)?;
+        let untold = all.get_or_insert_with(|| Untold::since(since.min(now)));
+        untold.add(at.min(now), Timestamp::NEVER, stage);
+        untold.is_everything = true;
+    }
+    Ok(all.map(|untold| Untold { is_market_failing: evidence.recalls.is_refused, ..untold }))
+}
+
+fn last_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Timestamp> {
+    Ok(log::theirs(tx, relationship)?.last_contact().unwrap_or(relationship.since))
+}
+
+impl Untold {
+    fn since(since: Timestamp) -> Self {
+        Self {
+            selectors: Vec::new(),
+            ended: since,
+            since,
+            readable_until: Timestamp::default(),
+            delivery: Delivery::Kept,
+            is_market_failing: false,
+            is_everything: false,
+        }
+    }
+
+    fn add(&mut self, ended: Timestamp, readable_until: Timestamp, delivery: Delivery) {
+        self.ended = self.ended.max(ended);
+        self.readable_until = self.readable_until.max(readable_until);
+        self.delivery = self.delivery.min(delivery);
+    }
 }
 
 /// The peers that have not heard that something was taken back, by petname. Only those for whom something waits are
@@ -212,7 +262,12 @@ impl Task for AllUntold {
         let behind = logs.into_iter().filter(|(_, own)| own.is_ahead()).map(|(key, _)| key);
         let overdue = tx.keys(&Key::table(Table::Overdue))?;
         let mut peers = delivery::peers_with_due_removals(tx)?;
-        peers.extend(behind.chain(overdue).map(|key| RelationshipId::from_bytes(key.sixteen(0))));
+        peers.extend(
+            behind
+                .chain(overdue)
+                .chain(tx.keys(&Key::table(Table::Recalls))?)
+                .map(|key| RelationshipId::from_bytes(key.sixteen(0))),
+        );
         let mut all = BTreeMap::new();
         for id in peers {
             if let Some(peer) = Relationship::find(tx, id)? {
@@ -225,7 +280,8 @@ impl Task for AllUntold {
 
 fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     let frozen = match relationship.state {
-        PeerState::Closed => return Vec::new(),
+        // Only a claimant who waits for a yes still matters after the end.
+        PeerState::Closed if relationship.doubts.waiting.is_none() => return Vec::new(),
         PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
         PeerState::Frozen if relationship.frozen == Some(Freeze::WeAreOlder) => Some("doubt-we-are-older"),
         _ => relationship.is_contested().then_some("doubt-contested"),
@@ -237,6 +293,7 @@ fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
 struct Peers<'a, 'tx> {
     tx: &'a Tx<'tx>,
     known: BTreeMap<RelationshipId, Option<PeerFacts>>,
+    evidence: BTreeMap<RelationshipId, Evidence>,
 }
 
 #[derive(Clone)]
@@ -252,7 +309,7 @@ struct PeerFacts {
 
 impl<'a, 'tx> Peers<'a, 'tx> {
     fn new(tx: &'a Tx<'tx>) -> Self {
-        Self { tx, known: BTreeMap::new() }
+        Self { tx, known: BTreeMap::new(), evidence: BTreeMap::new() }
     }
 
     fn facts(&mut self, id: RelationshipId) -> StoreResult<Option<PeerFacts>> {
@@ -288,15 +345,8 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Direction::Given => Some((facts.last_contact.unwrap_or(grant.not_before), Timestamp::NEVER)),
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
-        if view.purge == Purge::Awaited
-            && !grant.is_lost()
-            && let Some(own) = self.tx.get::<log::OwnLog>(&Key::own_log(grant.relationship))?
-        {
-            let is_heard =
-                grant.revoked_in.is_some_and(|(log, sequence)| own.log == log && own.acknowledged >= sequence);
-            let expired = matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
-            let untold = grant.is_untold(&own, self.tx.wall()).then_some(Unconfirmed::Untold);
-            view.unconfirmed = untold.or((is_heard && !expired).then_some(Unconfirmed::Heard));
+        if grant.direction == Direction::Given {
+            self.add_status(grant, &mut view)?;
         }
         let goes_on = facts.suspended && view.state == GrantState::Active;
         if grant.direction == Direction::Given && (goes_on || suspended::is(self.tx, grant)?) {
@@ -305,6 +355,25 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             view.ended_at = None;
         }
         Ok(Some(view))
+    }
+
+    fn add_status(&mut self, grant: &Grant, view: &mut GrantView) -> StoreResult<()> {
+        let evidence = match self.evidence.entry(grant.relationship) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(Evidence::of(self.tx, &Relationship::load(self.tx, grant.relationship)?)?),
+        };
+        let delivery = evidence.of_grant(self.tx, grant)?;
+        view.delivery = Some(delivery);
+
+        if view.purge == Purge::Awaited {
+            let is_expired = matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
+            if evidence.is_untold(grant, self.tx.wall()) {
+                view.unconfirmed = Some(Unconfirmed::Untold);
+            } else if !grant.is_lost() && delivery == Delivery::Delivered && !is_expired && !grant.given_back {
+                view.unconfirmed = Some(Unconfirmed::Heard);
+            }
+        }
+        Ok(())
     }
 }
 
@@ -458,7 +527,9 @@ pub(crate) fn entries(tx: &Tx<'_>, Log { peer, since, page }: &Log) -> StepResul
 fn entries_since(tx: &Tx<'_>, peers: &[Relationship], since: Option<Timestamp>) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
     for relationship in peers {
-        views.extend(entries_of(tx, relationship, |at, _| since.is_none_or(|since| at >= since))?);
+        for (log, direction) in incarnation::logs(tx, relationship)? {
+            views.extend(entries_of(tx, relationship, (log, direction), 1, |at, _| Some(at) >= since)?);
+        }
     }
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
     Ok(views)
@@ -468,38 +539,39 @@ fn entry_cursor(view: &EntryView) -> String {
     format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))
 }
 
-/// The wanted entries of one relationship, log by log.
+/// The wanted entries of one log, from the sequence `first` on.
 fn entries_of(
     tx: &Tx<'_>,
     relationship: &Relationship,
+    (log, direction): (LogId, &'static str),
+    first: u64,
     wanted: impl Fn(Timestamp, &Body) -> bool,
 ) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
-    for (log, direction) in incarnation::logs(tx, relationship)? {
-        let mut last: Option<Profile> = None;
-        for sequence in 1.. {
-            let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
-            // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
-            if direction == "received"
-                && let Ok(Some((ours, _))) =
-                    kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
-                && wire.at < ours.at
-                && ours.at <= tx.wall()
-            {
-                wire.at = ours.at.after(Duration::from_millis(1));
+    let mut last: Option<Profile> = None;
+    let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
+    for sequence in first.max(start.sequence).. {
+        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
+        // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
+        if direction == "received"
+            && let Ok(Some((ours, _))) =
+                kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+            && wire.at < ours.at
+            && ours.at <= tx.wall()
+        {
+            wire.at = ours.at.after(Duration::from_millis(1));
+        }
+        let mut same_as_before = false;
+        if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
+            let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
+            same_as_before = moved.as_ref() == Some(profile);
+        }
+        if wanted(wire.at, &body) {
+            let mut view = entry(tx, relationship, log, sequence, direction, &wire, &body)?;
+            if same_as_before {
+                view.summary.0 = "log-mailbox";
             }
-            let mut same_as_before = false;
-            if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
-                let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
-                same_as_before = moved.as_ref() == Some(profile);
-            }
-            if wanted(wire.at, &body) {
-                let mut view = entry(tx, relationship, log, sequence, direction, wire.at, &body)?;
-                if same_as_before {
-                    view.summary.0 = "log-mailbox";
-                }
-                views.push(view);
-            }
+            views.push(view);
         }
     }
     Ok(views)
@@ -511,7 +583,7 @@ fn entry(
     log: LogId,
     seq: u64,
     direction: &'static str,
-    at: Timestamp,
+    wire: &WireBody,
     body: &Body,
 ) -> StoreResult<EntryView> {
     let names = Names { tx, peer: relationship };
@@ -540,9 +612,15 @@ fn entry(
     if direction == "sent" && Ruled::answered(tx, relationship.id, ask)? {
         facts.push(("by", "rule".to_owned()));
     }
+    if direction == "received" && matches!(body, Body::Used(_)) {
+        let downloaded = usage::downloaded_in(&names, wire)?;
+        if !downloaded.is_empty() {
+            facts.push(("downloaded", downloaded.join(", ")));
+        }
+    }
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {
-        at,
+        at: wire.at,
         peer: relationship.petname.clone(),
         direction,
         log: log.long(),

@@ -9,13 +9,14 @@
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use super::home_rule::is_companys;
+pub(crate) use super::home_rule::{RuleRow, rule};
 use crate::{
     model::{
         codec::Coded,
         id::{self, RelationshipId, SHOWN_LETTERS},
         path::{FieldName, FieldPath, ONLY_FOR, RecordPath},
         refusal::Refusal,
-        time::Timestamp,
     },
     peer::{
         chosen::Chosen,
@@ -45,28 +46,6 @@ pub(crate) struct AmongRow {
 }
 
 impl Coded for AmongRow {}
-
-/// Whether this home lends by a company's rule or a person's, and since when.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct RuleRow {
-    pub(crate) companys: bool,
-    pub(crate) since: Timestamp,
-}
-
-impl Coded for RuleRow {}
-
-pub(crate) fn rule(tx: &Tx<'_>) -> StoreResult<Option<RuleRow>> {
-    tx.get(&Key::meta("about"))
-}
-
-/// Whether this home keeps records about others.
-pub(crate) fn is_companys(tx: &Tx<'_>) -> StoreResult<bool> {
-    if let Some(known) = tx.companys.get() {
-        return Ok(*known);
-    }
-    let found = rule(tx)?.is_some_and(|rule| rule.companys);
-    Ok(*tx.companys.get_or_init(|| found))
-}
 
 /// Refuses unless this is a company's home.
 pub(crate) fn require_company(tx: &Tx<'_>) -> StepResult<()> {
@@ -163,7 +142,7 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
     Err(match fitting.as_slice() {
         [only] => return Ok(Whose::Peer(only.id)),
         [] if is_pending => Refusal::PeerPending { peer: name },
-        [] => match tx.get(&Key::petname(tx.petname_tag(word)))? {
+        [] => match calls_itself(tx, word)? {
             Some(PeerRef(id)) => Refusal::AboutNotChosen {
                 name,
                 id: id.long(),
@@ -177,6 +156,16 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
         }
     }
     .into())
+}
+
+/// The peer whose petname came from this word.
+fn calls_itself(tx: &Tx<'_>, word: &str) -> StoreResult<Option<PeerRef>> {
+    match tx.get(&Key::petname(tx.petname_tag(word)))? {
+        None if super::petname::looks_like_number(word) => {
+            tx.get(&Key::petname(tx.petname_tag(&super::petname::set_apart(word))))
+        }
+        found => Ok(found),
+    }
 }
 
 /// Refuses if one of these records is about a different customer than the one named with it. Commands that write values

@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        limits::MARKETS_MAX,
+        limits::{MARKETS_MAX, PEER_BOXES_MAX},
         market::{BoxAddress, BoxName, BoxSecret, MarketAccess, MarketUrl},
+        time::Timestamp,
     },
     peer::markets::{self, Market},
     step::{
@@ -34,6 +35,16 @@ pub struct Boxes {
     pub(crate) is_untold: bool,
 }
 
+/// What a relationship needs its boxes for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Usage {
+    /// It has ended, and needs none.
+    Settled,
+    Open,
+    /// The peer may leave a revocation in any box that it was ever told, also at a market that we have removed.
+    HoldingLoans,
+}
+
 impl Boxes {
     /// Allows the markets of an invitation that our person accepted. The oldest allowed ones make room.
     pub(crate) fn allow(&mut self, markets: &[MarketUrl]) {
@@ -47,16 +58,34 @@ impl Boxes {
         self.is_needed |= !ours.is_empty() || !self.named.is_empty();
     }
 
-    /// Decides where our boxes are. A relationship that is settled has none.
-    pub(crate) fn place(&mut self, ours: &[Market], is_in_use: bool) {
+    /// Decides where our boxes are.
+    pub(crate) fn place(&mut self, ours: &[Market], usage: Usage) {
         // A market that became ours goes when our person removes it.
         self.named.retain(|url| ours.iter().all(|market| market.url != *url));
-        let all = ours.iter().map(|market| &market.url).chain(&self.named);
-        let mut own: Vec<_> =
-            all.filter(|_| self.is_needed && is_in_use).map(|url| markets::access(ours, url)).collect();
+
+        let mut own = Vec::new();
+        if self.is_needed && usage != Usage::Settled {
+            let urls = ours.iter().map(|market| &market.url).chain(&self.named);
+            own.extend(urls.map(|url| markets::access(ours, url)));
+        }
+        if usage == Usage::HoldingLoans {
+            own.extend(self.at_former_markets(ours).cloned());
+            own.truncate(PEER_BOXES_MAX);
+        }
+
         own.sort();
         self.is_untold |= !own.iter().map(|at| &at.url).eq(self.own.iter().map(|at| &at.url));
         self.own = own;
+    }
+
+    /// Our boxes at markets that we no longer use otherwise.
+    pub(crate) fn at_former_markets<'a>(&'a self, ours: &'a [Market]) -> impl Iterator<Item = &'a MarketAccess> {
+        self.own.iter().filter(|at| !self.named.contains(&at.url) && ours.iter().all(|market| market.url != at.url))
+    }
+
+    /// How we contact a market, if we have a box there.
+    pub(crate) fn access_to(&self, market: &MarketUrl) -> Option<&MarketAccess> {
+        self.own.iter().find(|at| at.url == *market)
     }
 
     /// Our boxes, as a profile lists them.
@@ -66,7 +95,7 @@ impl Boxes {
 
     /// The peer's boxes at the markets where we have one too.
     pub fn shared(&self) -> impl Iterator<Item = (MarketAccess, BoxName)> {
-        self.theirs.iter().filter_map(|its| Some((self.own.iter().find(|at| at.url == its.market)?.clone(), its.name)))
+        self.theirs.iter().filter_map(|its| Some((self.access_to(&its.market)?.clone(), its.name)))
     }
 
     /// Whether the peer can be called through a market.
@@ -74,34 +103,18 @@ impl Boxes {
     pub fn is_shared(&self) -> bool {
         self.shared().next().is_some()
     }
-
-    /// The peer's markets that we do not contact.
-    pub(crate) fn unshared(&self) -> Vec<MarketUrl> {
-        let markets = self.theirs.iter().map(|its| its.market.clone());
-        markets.filter(|url| self.own.iter().all(|at| at.url != *url)).collect()
-    }
-
-    pub(crate) fn routes(&self, seed: &SecretKey) -> Vec<Route> {
-        self.shared().map(|(market, to)| Route { reply: BoxSecret::at(seed, &market.url), market, to }).collect()
-    }
 }
 
-/// The seed of our boxes in one relationship. Its signing key is ours alone, and in every backup.
+/// The seed of our boxes in one relationship, from its live seed.
 #[must_use]
-pub fn seed(signing: &[u8; 32]) -> SecretKey {
-    SecretKey::from_bytes(*signing).derive(b"allod/box-seed/1")
+pub fn seed(live_seed: &[u8; 32]) -> SecretKey {
+    SecretKey::from_bytes(*live_seed).derive(b"allod/box-seed/1")
 }
 
 /// The slot of our kept messages for one peer. Only we and the market know it, so no stranger can replace them.
 #[must_use]
 pub fn slot(seed: &SecretKey) -> [u8; 16] {
     hmac16(seed, &[b"allod/kept-slot/1"])
-}
-
-/// The slot of our recalls, so that neither they nor our kept messages replace the other.
-#[must_use]
-pub fn recall_slot(seed: &SecretKey) -> [u8; 16] {
-    hmac16(seed, &[b"allod/recall-slot/1"])
 }
 
 pub(crate) fn addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {
@@ -128,4 +141,11 @@ pub(crate) fn routes_to(tx: &mut Tx<'_>, ours: &[Market], boxes: &[BoxAddress]) 
         reply: BoxSecret::random(tx.rng),
     };
     boxes.iter().map(route).collect()
+}
+
+/// A box that the peer no longer lists.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FormerBox {
+    pub(crate) address: BoxAddress,
+    pub(crate) replaced_at: Timestamp,
 }

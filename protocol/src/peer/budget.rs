@@ -9,11 +9,12 @@ use crate::{
     model::{
         codec::Coded,
         limit::Limit,
-        limits::{BUDGET_GROWTH, CUSTOMER_LOG_BYTES, PEER_BUDGET_BYTES, PEER_LOG_BYTES},
+        limits::{BUDGET_GROWTH, CUSTOMER_LOG_BYTES, PEER_BUDGET_BYTES, PEER_LOG_BYTES, PHONE_LOG_BYTES},
         path::Selector,
     },
     peer::{
         about,
+        platform::Platform,
         relationship::{Relationship, terms_since_pairing},
     },
     step::{
@@ -71,8 +72,25 @@ pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, text
 
 /// The size that this peer's log may have now.
 pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64> {
-    let first = if about::is_companys(tx)? { CUSTOMER_LOG_BYTES } else { PEER_LOG_BYTES };
+    let first = if about::is_companys(tx)? {
+        CUSTOMER_LOG_BYTES
+    } else if Platform::of(tx)? == Platform::Phone {
+        PHONE_LOG_BYTES
+    } else {
+        PEER_LOG_BYTES
+    };
     Ok(grown(first, terms_since_pairing(tx, peer)))
+}
+
+/// What a peer's new log counts from the start, given the size of its former one.
+///
+/// A phone still holds the former log, so a peer must not get its whole limit again by claiming a restore. It gets
+/// enough room to resend what is open.
+pub(crate) fn carried_over_bytes(tx: &Tx<'_>, peer: &Relationship, former_bytes: u64) -> StoreResult<u64> {
+    if Platform::of(tx)? != Platform::Phone {
+        return Ok(0);
+    }
+    Ok(former_bytes.min(log_max_bytes(tx, peer)? - PHONE_LOG_BYTES / BUDGET_GROWTH))
 }
 
 fn grown(first: u64, periods: u128) -> u64 {

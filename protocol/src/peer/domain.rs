@@ -14,7 +14,8 @@ use crate::{
         address::{dial_address, is_domain, multiaddr, read_domain},
         codec::Coded,
         id::RelationshipId,
-        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX},
+        limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, MARKETS_MAX},
+        market::BoxAddress,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -34,6 +35,10 @@ use crate::{
 const DAY: Duration = Duration::from_secs(86_400);
 /// The wait after the first check that proves nothing. It doubles each time, up to a day.
 const RETRY: Duration = Duration::from_secs(10);
+/// The longest wait while the file of a proven domain lacks the company's new key, and for how many checks that holds:
+/// about a day.
+const NEW_KEY_RETRY: Duration = Duration::from_secs(600);
+const NEW_KEY_RETRIES: u8 = 150;
 
 /// The shortest interval between fetches of a file for its addresses: this one while the end of a grant is undelivered,
 /// and the next one otherwise.
@@ -140,6 +145,8 @@ pub enum Ours {
     Show,
     /// Sets the domain, and keeps an existing key.
     Prove(String),
+    /// Sets the domain with a new key, since every earlier backup holds the old one.
+    ProveAnew(String),
     /// Drops the domain and its key.
     Remove,
 }
@@ -150,20 +157,27 @@ impl Task for Ours {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Claim>> {
         match self {
             Self::Show => {}
-            Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
             Self::Prove(name) => {
-                let Some(domain) = read_domain(&name) else { return Err(Refusal::BadDomain { name }.into()) };
-                let seed = match own(tx)? {
-                    Some(own) => own.seed,
-                    None => StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()),
-                };
-                let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
-                replace_own(tx, Some(Own { claim: Claim { domain, key }, seed }));
+                let seed = own(tx)?.map(|own| own.seed);
+                prove(tx, name, seed)?;
             }
+            Self::ProveAnew(name) => prove(tx, name, None)?,
             Self::Remove => replace_own(tx, None),
         }
         Ok(own(tx)?.map(|own| own.claim))
     }
+}
+
+/// Sets our domain. Without a seed, its key is new.
+fn prove(tx: &mut Tx<'_>, name: String, seed: Option<StoredKey>) -> StepResult<()> {
+    if !about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesProve {}.into());
+    }
+    let Some(domain) = read_domain(&name) else { return Err(Refusal::BadDomain { name }.into()) };
+    let seed = seed.unwrap_or_else(|| StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()));
+    let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
+    replace_own(tx, Some(Own { claim: Claim { domain, key }, seed }));
+    Ok(())
 }
 
 /// What fetching a domain's file showed about a key.
@@ -211,6 +225,11 @@ impl Checks {
     fn found(&self, claim: &Claim) -> Option<Found> {
         self.last.as_ref().filter(|(checked, _)| checked == claim).map(|(_, found)| *found)
     }
+
+    /// Whether a claim names the proven domain with another key.
+    fn is_new_key(&self, claim: &Claim) -> bool {
+        self.proven.as_ref().is_some_and(|(proven, _)| proven.domain == claim.domain && proven.key != claim.key)
+    }
 }
 
 fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
@@ -232,6 +251,9 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()
     if checks.found(&claim).is_none() {
         if checks.failures == 0 {
             checks.next = tx.wall();
+        } else if checks.is_new_key(&claim) && checks.failures < NEW_KEY_RETRIES {
+            // The failures may be those of the old key, which the file dropped before the company could tell us.
+            checks.next = checks.next.min(checks.fetched.after(RETRY));
         }
         tx.put(&Checks::key(peer.id), &checks);
         watch_event::of_case(tx, peer, "domain_named", claim.domain);
@@ -273,7 +295,10 @@ pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
 pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>> {
     let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
     let found = claim.as_ref().and_then(|claim| checks.found(claim));
+    let was_named = matches!(checks.last, Some((_, Found::Named)));
+    let is_new_key = claim.as_ref().is_some_and(|claim| checks.is_new_key(claim));
     let state = match (&checks.proven, found) {
+        (Some(_), None) if is_new_key && was_named => State::Checking,
         (None, None) => State::Checking,
         (None, Some(Found::NotNamed)) => State::Denied,
         (None, Some(_)) => State::Unchecked,
@@ -322,12 +347,14 @@ impl Task for Due {
     }
 }
 
-/// The multiaddrs in a domain's file, as it has them.
+/// The multiaddrs and boxes in a domain's file, as it has them.
 #[derive(Clone, Debug, Default)]
 pub struct Listed {
     pub addresses: Vec<String>,
     /// Those of each shard, by its number. If there are any, `addresses` is only for readers that know no shards.
     pub shards: Vec<Vec<String>>,
+    /// The boxes of the company's counter. Only the first [`MARKETS_MAX`] count.
+    pub counter: Vec<BoxAddress>,
 }
 
 /// Stores the result of a check with the addresses that the file lists, and plans the next one.
@@ -354,6 +381,13 @@ fn note_addresses(tx: &mut Tx<'_>, peer: &mut Relationship, shards: &mut Shards,
     if peer.whereabouts.listed != listed {
         peer.whereabouts.listed = listed;
         peer.save(tx);
+    }
+
+    let counter = &file.counter[..file.counter.len().min(MARKETS_MAX)];
+    if peer.listed_counter != counter {
+        peer.listed_counter = counter.to_vec();
+        peer.save(tx);
+        tx.note(Note::Recall(peer.id));
     }
 }
 
@@ -391,7 +425,9 @@ impl Task for Checked {
             let hour = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
             (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
         } else {
-            checks.next = now.after(DAY.min(RETRY * (1 << checks.failures.min(16))));
+            let is_awaited = checks.is_new_key(&claim) && checks.failures < NEW_KEY_RETRIES;
+            let longest = if is_awaited { NEW_KEY_RETRY } else { DAY };
+            checks.next = now.after(longest.min(RETRY * (1 << checks.failures.min(16))));
             checks.failures = checks.failures.saturating_add(1);
         }
         if let Some((proven, _)) = checks.proven.as_ref().filter(|_| found == Found::NotNamed && before != Some(found))

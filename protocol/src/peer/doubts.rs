@@ -14,7 +14,8 @@ use crate::{
 /// Part of a relationship's row. It is empty unless somebody restored a backup.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Doubts {
-    /// The peer was restored, and gets no values while this is set. It is cleared at this time, or by our person.
+    /// The peer was restored. While this is set it gets no values, and its entries wait. It is cleared at this time, or
+    /// by our person.
     pub paused_until: Option<Timestamp>,
     /// When a second node last claimed to be the peer while the first was connected.
     pub(crate) rival_at: Option<Timestamp>,

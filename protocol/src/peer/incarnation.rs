@@ -1,5 +1,6 @@
 //! The state that a relationship keeps across restores: first routes, ended logs, and whether it awaits the peer.
 
+use allod_crypto::CryptoRng;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -82,6 +83,13 @@ impl Incarnation {
         }
     }
 
+    /// Replaces the chain value of our offer with random bytes, on the way into a backup.
+    pub(crate) fn blank_offer(&mut self, rng: &mut dyn CryptoRng) {
+        if self.offer.is_some() {
+            self.offer = Some(StoredKey::random(rng));
+        }
+    }
+
     pub(crate) fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
         tx.put(&Key::incarnation(id), self);
     }
@@ -102,11 +110,19 @@ pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<boo
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
-/// Whether our restore keeps the peer's values from us: it has not been heard since, or it has paused them.
+/// The peer's route id of the pairing, which every copy of its home knows.
+pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<RouteId> {
+    let row = Incarnation::of(tx, relationship)?;
+    Ok(row.map_or_else(|| relationship.speaking().their_route, |row| row.their_route))
+}
+
+/// Whether a restore keeps the peer's values from us: it has not been heard since ours, or one side has paused the
+/// other.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    let has_pause = relationship.is_paused_there() || relationship.doubts.paused_until.is_some();
     Ok(match relationship.state {
-        PeerState::Paired => relationship.is_paused_there(),
-        PeerState::Restored => relationship.is_paused_there() || waits(tx, relationship)?,
+        PeerState::Paired => has_pause,
+        PeerState::Restored => has_pause || waits(tx, relationship)?,
         PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
     })
 }

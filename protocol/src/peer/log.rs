@@ -4,9 +4,10 @@
 //! that value in the same commit. An entry becomes [`Verified`] only after its signature, hashes, order and seal are
 //! checked. If two different headers have the same log and sequence, both are kept and the relationship is frozen.
 
+pub(crate) mod pruned;
 pub mod receipt;
 
-use allod_crypto::{ChainValue, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256};
+use allod_crypto::{ChainValue, CryptoRng, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -69,6 +70,21 @@ impl OwnLog {
     pub(crate) fn is_ahead(&self) -> bool {
         self.acknowledged + 1 < self.next
     }
+
+    /// The entry of this log that tells what an entry of ours told. For one of an ended log that is the statement.
+    pub(crate) fn sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
+        if log == self.log { sequence } else { 1 }
+    }
+
+    /// Whether the peer has acknowledged an entry of ours, or the statement that replaced it.
+    pub(crate) fn is_acknowledged(&self, entry: (LogId, u64)) -> bool {
+        self.sequence_of(entry) <= self.acknowledged
+    }
+
+    /// Replaces the chain value with random bytes, on the way into a backup.
+    pub(crate) fn blank_chain(&mut self, rng: &mut dyn CryptoRng) {
+        self.chain = StoredKey::random(rng);
+    }
 }
 
 impl TheirLog {
@@ -78,6 +94,11 @@ impl TheirLog {
     /// too.
     pub(crate) fn last_contact(&self) -> Option<Timestamp> {
         self.last_seen.max(self.head.map(|head| head.at))
+    }
+
+    /// Replaces the chain value with random bytes, on the way into a backup.
+    pub(crate) fn blank_chain(&mut self, rng: &mut dyn CryptoRng) {
+        self.chain = StoredKey::random(rng);
     }
 }
 
@@ -175,9 +196,11 @@ pub(crate) fn begin_theirs(
     log: LogId,
     chain: &[u8; 32],
 ) -> StoreResult<()> {
-    let last_seen = theirs(tx, relationship)?.last_seen;
+    let former = theirs(tx, relationship)?;
+    let last_seen = former.last_seen;
+    let size_bytes = budget::carried_over_bytes(tx, relationship, former.size_bytes)?;
     let chain = StoredKey::from_bytes(chain);
-    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None, size_bytes: 0 };
+    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None, size_bytes };
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(())
 }
@@ -331,6 +354,15 @@ pub(crate) fn change_their_chain(tx: &mut Tx<'_>, relationship: &Relationship, c
     Ok(())
 }
 
+/// Finds the chain value of the peer's log again from the offer that began it, since no backup holds it.
+pub(crate) fn recover_their_chain(tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<()> {
+    let mut chain = ChainValue::from_bytes(offer.chain);
+    for sequence in 1..theirs(tx, relationship)?.next {
+        chain = chain.step(offer.log.as_bytes(), sequence).0;
+    }
+    change_their_chain(tx, relationship, StoredKey::from_bytes(&chain.to_bytes()))
+}
+
 /// Drops the payload of one of our entries, so that it is never sent again.
 pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
     tx.delete(&Key::entry(log, sequence, EntryPart::Payload));
@@ -347,9 +379,8 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         return Err(Misbehaviour::NotAllowed.into());
     }
     if header.sequence < their.next {
-        let kept =
-            kept_header(tx, relationship.id.scope(their.log), header.sequence)?.ok_or_else(their_entry_missing)?;
-        if kept.hash() == header.hash() {
+        let kept = pruned::header(tx, relationship.id.scope(their.log), header.sequence)?;
+        if kept.is_none_or(|kept| kept.hash() == header.hash()) {
             return Ok(Received::Known);
         }
         keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence, entry)?;
@@ -403,17 +434,17 @@ pub(crate) fn reread(
     Ok(Verified { sequence, wire, payload })
 }
 
-/// What the first entry of an offered log acknowledges of our log. Nothing is stored.
-pub(crate) fn acknowledged_by_first(
+/// Verifies and opens the first entry of an offered log. Nothing is stored.
+pub(crate) fn open_first(
     relationship: &Relationship,
     offer: &Offer,
     first: &WireEntry,
-) -> Result<Acknowledged, Misbehaviour> {
+) -> Result<WireBody, Misbehaviour> {
     first.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let (_, key, _) = ChainValue::from_bytes(offer.chain).step(offer.log.as_bytes(), 1);
     let aad = entry_aad(b"body", &relationship.tag, offer.log, 1, &[0; 32]);
     let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
-    Ok(WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?.acknowledged)
+    WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
 fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> StoreResult<()> {
@@ -511,8 +542,12 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
     }
     let kept = if head.sequence == 0 {
         [0; 32]
+    } else if head.sequence + 1 == their.next {
+        their.last
+    } else if let Some(header) = pruned::header(tx, relationship.id.scope(their.log), head.sequence)? {
+        header.hash()
     } else {
-        kept_header(tx, relationship.id.scope(their.log), head.sequence)?.ok_or_else(their_entry_missing)?.hash()
+        return Ok(HeadReceived::Old);
     };
     if kept != head.hash {
         keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;

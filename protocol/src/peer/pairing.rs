@@ -18,7 +18,7 @@ mod allowance;
 pub(crate) mod by_offer;
 pub mod code;
 pub mod counter;
-pub(crate) mod entrances;
+pub mod entrances;
 pub mod invitation;
 mod inviter;
 mod redial;
@@ -57,7 +57,6 @@ use crate::{
         naming,
         petname::free_petname,
         relationship::{NewRelationship, Relationship, Side},
-        unrecognised::CounterBoxes,
     },
     step::{
         command::{self, Command, PairingStage, PairingView, PeerState, Ticket},
@@ -223,9 +222,12 @@ impl Pairings {
         };
         let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
         chosen.save(tx, relationship.id)?;
+        if let Some(seed) = pairing.live_seed.take() {
+            relationship.live_seed = Some(seed);
+        }
         relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
         relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
-        relationship.describe(their_profile, &extras);
+        relationship.describe(their_profile, &extras, tx.wall());
         crate::peer::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
         let words = || paired.sas.words().map(str::to_owned).to_vec();
@@ -235,7 +237,8 @@ impl Pairings {
         // After a direct pairing, the boxes of a code may be those of another shard.
         let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
         if is_company && !pairing.named_boxes.is_empty() && pairing.link.is_some_and(|link| link.is_through_market()) {
-            tx.put(&Key::counter_boxes(relationship.id), &CounterBoxes(std::mem::take(&mut pairing.named_boxes)));
+            relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
+            relationship.save(tx);
         }
         if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
             row.relationship = Some(relationship.id);

@@ -4,7 +4,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use crate::{
     model::limits::PETNAME_MAX_BYTES,
-    peer::chosen::Chosen,
+    peer::{chosen::Chosen, home_rule},
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
@@ -12,6 +12,9 @@ use crate::{
 pub const EVERYBODY: &str = "everybody";
 
 pub const NOBODY: &str = "nobody";
+
+/// What a peer is called if its own name can't be used.
+const NAMELESS: &str = "peer";
 
 /// The longest stride in the search for a free number. Peers who name themselves after the numbers that are tried
 /// would otherwise push it beyond the length of a name.
@@ -90,20 +93,41 @@ pub fn unadorned(name: &str) -> String {
     rest
 }
 
-/// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another.
+/// Whether a name has the form of a customer number, such as `10043`, `K-42`, `DUPONT01` or `k10043`.
+pub(crate) fn looks_like_number(name: &str) -> bool {
+    let digits = name.chars().filter(|c| c.is_numeric()).count();
+    let mut letters = name.chars().filter(|c| c.is_alphabetic());
+    digits >= 3 && letters.clone().count() <= 2 || digits >= 1 && letters.all(char::is_uppercase)
+}
+
+/// The petname that a company gives to a peer who calls itself like a customer number.
+pub(crate) fn set_apart(name: &str) -> String {
+    format!("{NAMELESS}-{name}")
+}
+
+/// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another. In a
+/// company's home it never looks like a customer number, since the customer who has that number may not have connected.
 pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
     let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
     let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
     let clean = clean.replace('/', "-");
     let mut base = clean.trim_start_matches(|c: char| c == '-' || c.is_whitespace()).trim_end().to_owned();
-    while base.len() > PETNAME_MAX_BYTES - 8 {
+    let is_company = home_rule::is_companys(tx)?;
+    let prefix_bytes = |base: &str| {
+        let may_be_set_apart = is_company && looks_like_number(&numbered(base, 100));
+        if may_be_set_apart { set_apart("").len() } else { 0 }
+    };
+    while base.len() + prefix_bytes(&base) > PETNAME_MAX_BYTES - 8 {
         base.pop();
     }
     // A name must also stay valid when a number is appended.
     if !is_own_name(&base) {
-        base = "peer".to_owned();
+        base = NAMELESS.to_owned();
     }
-    let name = |number| if number == 1 { base.clone() } else { numbered(&base, number) };
+    let name = |number| {
+        let name = if number == 1 { base.clone() } else { numbered(&base, number) };
+        if is_company && looks_like_number(&name) { set_apart(&name) } else { name }
+    };
     let is_taken = |number| -> StoreResult<bool> {
         let name = name(number);
         Ok(tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty())

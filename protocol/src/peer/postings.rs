@@ -36,6 +36,8 @@ pub(crate) struct Postings {
     pub(crate) heard_at: Timestamp,
     /// How far that message had our log, if this is less than the peer acknowledged before. Its home was rolled back.
     pub(crate) went_back_to: Option<u64>,
+    /// How far the last stored post carries our log.
+    pub(crate) stored_through: u64,
 }
 
 impl Coded for Postings {}
@@ -68,17 +70,24 @@ impl Postings {
     }
 
     /// Records that a market stored the post that was written at this time.
-    pub(crate) fn stored(&mut self, digest: Hash, at: Timestamp) {
+    pub(crate) fn stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
         if std::mem::replace(&mut self.digest, digest) != digest {
             self.changed_at = at;
         }
         self.stored_at = at;
+        self.stored_through = through;
+    }
+
+    /// Forgets that a market has our last post.
+    pub(crate) fn forget_post(&mut self) {
+        self.digest = Hash::default();
+        self.stored_through = 0;
     }
 
     /// The time until a post is due; none if there is nothing to say. `digest` is that of the post if it would carry
     /// entries, and `lease` the shortest that it would renew.
     pub(crate) fn due_in(&self, now: Timestamp, digest: Option<Hash>, lease: Option<Duration>) -> Option<Duration> {
-        let repetition = self.stored_at.since(self.changed_at).clamp(REPEATED_AFTER, RENEWED_WITHIN);
+        let repetition = repetition(self.stored_at.since(self.changed_at));
         let entries = digest.map(|digest| if digest == self.digest { repetition } else { Duration::ZERO });
         let renewal = lease.map(|lease| (lease / 2).clamp(RENEWED_AFTER, RENEWED_WITHIN));
         let answer = match self.owes {
@@ -90,4 +99,9 @@ impl Postings {
         let age = if now < self.stored_at { Duration::MAX } else { now.since(self.stored_at) };
         [entries, renewal, answer].into_iter().flatten().min().map(|wait| wait.saturating_sub(age))
     }
+}
+
+/// The wait until an unanswered post is repeated, if its content was this old when it was last stored.
+pub(crate) fn repetition(age: Duration) -> Duration {
+    age.clamp(REPEATED_AFTER, RENEWED_WITHIN)
 }

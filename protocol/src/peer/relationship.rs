@@ -5,6 +5,7 @@
 //! meeting again is a new pairing with new keys.
 
 mod keys;
+mod live;
 
 use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
@@ -17,13 +18,14 @@ use crate::{
         codec::Coded,
         id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
+        market::{BoxAddress, BoxName, MarketAccess, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
         suggest,
         time::Timestamp,
     },
     peer::{
-        boxes::{self, Boxes},
+        boxes::{Boxes, FormerBox},
         chosen::Chosen,
         doubts::Doubts,
         petname::is_petname,
@@ -39,7 +41,7 @@ use crate::{
     wire::{
         body::Profile,
         doubt::Doubt,
-        extras::{AcceptedTerms, BoxList, DomainProof, Extras},
+        extras::{AcceptedTerms, BoxList, CounterList, DomainProof, Extras, LiveKey},
         header::Hash,
     },
 };
@@ -151,6 +153,21 @@ pub struct Relationship {
     pub(crate) is_public_only: bool,
     /// The forward key of the older of two generations. It goes together with that generation's psk.
     pub(crate) former_forward: Option<StoredKey>,
+    /// No backup holds it. A row of an earlier release has none until its peer is next heard.
+    pub(crate) live_seed: Option<StoredKey>,
+    /// It stays that of the peer's former home while we doubt the present one.
+    pub(crate) their_live: Option<LiveKey>,
+    /// The boxes of the peer's counter that it has signed, or through which we paired.
+    pub(crate) their_counter: Vec<BoxAddress>,
+    /// Those that its proven domain lists.
+    pub(crate) listed_counter: Vec<BoxAddress>,
+    pub(crate) their_former_boxes: Vec<FormerBox>,
+    /// The first box of our own counter, as we last told it.
+    pub(crate) told_counter: Option<BoxName>,
+    /// The markets that have opened our box, so that its loss is noticed.
+    pub(crate) opened_at: Vec<MarketUrl>,
+    /// Where we still read the boxes that we had before the live seed.
+    pub(crate) legacy_boxes: Vec<MarketAccess>,
 }
 
 impl Coded for Relationship {}
@@ -218,6 +235,14 @@ impl Relationship {
             boxes: Boxes::default(),
             is_public_only: false,
             former_forward: None,
+            live_seed: Some(StoredKey::random(tx.rng)),
+            their_live: None,
+            their_counter: Vec::new(),
+            listed_counter: Vec::new(),
+            their_former_boxes: Vec::new(),
+            told_counter: None,
+            opened_at: Vec::new(),
+            legacy_boxes: Vec::new(),
         }
     }
 
@@ -237,7 +262,7 @@ impl Relationship {
     }
 
     /// Replaces the peer's profile and its extras.
-    pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras) {
+    pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras, now: Timestamp) {
         // A name could lead anywhere.
         let is_public = |address: &String| address.starts_with("/ip") && any_is_public(std::slice::from_ref(address));
         profile.addresses.retain(|address| !self.is_public_only || is_public(address));
@@ -248,7 +273,10 @@ impl Relationship {
         self.their_domain =
             extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
-        self.boxes.theirs = extras.get::<BoxList>().unwrap_or_default().0;
+        self.replace_their_boxes(extras.get::<BoxList>().unwrap_or_default().0, now);
+        if let Some(CounterList(counter)) = extras.get() {
+            self.their_counter = counter;
+        }
     }
 
     /// Every address at which the peer may be.
@@ -260,7 +288,9 @@ impl Relationship {
     /// Whether any address of the peer is known, or a box that we can use.
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
-        !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default() || self.boxes.is_shared()
+        let has_address = !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default();
+        let has_counter = self.listed_counter.iter().any(|counter| self.boxes.access_to(&counter.market).is_some());
+        has_address || has_counter || self.boxes.is_shared()
     }
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
@@ -269,7 +299,7 @@ impl Relationship {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
-    /// Whether the peer has said that it sends no values for now, because we were restored.
+    /// Whether the peer has said that it sends no values and takes no entries for now, because we were restored.
     #[must_use]
     pub(crate) fn is_paused_there(&self) -> bool {
         matches!(self.doubts.theirs, Some((Doubt::Paused { .. }, _)))
@@ -347,11 +377,22 @@ impl Relationship {
     }
 
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
+    ///
+    /// # Errors
+    /// [`Refusal::AboutNotChosen`] in a company's home, if the name looks like a customer number and is only what a
+    /// peer called itself. An older program gave out such petnames.
     pub fn named(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
-        match tx.get(&Key::petname(tx.petname_tag(petname)))? {
-            Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
-            None => Self::identified(tx, petname),
+        let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(petname)))? else {
+            return Self::identified(tx, petname);
+        };
+        if super::petname::looks_like_number(petname) && super::home_rule::is_companys(tx)? {
+            let chosen = Chosen::of(tx, id)?;
+            if chosen.words().all(|word| word != petname) {
+                let account = chosen.account.unwrap_or_default();
+                return Err(Refusal::AboutNotChosen { name: petname.to_owned(), id: id.long(), account }.into());
+            }
         }
+        Ok(Self::load(tx, id)?)
     }
 
     /// The relationships whose ids start with this text.
@@ -469,8 +510,18 @@ impl Relationship {
     /// Whether it is frozen because two nodes claim to be the peer.
     #[must_use]
     pub(crate) fn is_contested(&self) -> bool {
-        self.state == PeerState::Frozen
-            && matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
+        matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
+    }
+
+    /// Whether the peer may be a thief with a backup. Its entries then wait, and its word confirms nothing.
+    #[must_use]
+    pub fn is_doubted(&self) -> bool {
+        self.doubts.paused_until.is_some() || self.is_contested()
+    }
+
+    /// Whether the peer takes the log of another copy of our home, and no longer ours.
+    pub(crate) fn is_superseded(&self) -> bool {
+        matches!(self.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced))
     }
 
     /// Whether values may go to the peer.
@@ -506,10 +557,6 @@ impl Relationship {
     /// Signs as our side of it.
     pub(crate) fn sign(&self, tx: &Tx<'_>, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         tx.sign(self.signing_seed.bytes(), domain, bytes)
-    }
-
-    pub(crate) fn box_seed(&self) -> allod_crypto::SecretKey {
-        boxes::seed(self.signing_seed.bytes())
     }
 
     /// Our boxes, for a profile.

@@ -46,7 +46,15 @@ impl Relationship {
         if boxes.is_needed && !self.boxes.is_needed {
             tx.put(&Key::boxed(self.id), &PeerRef(self.id));
         }
+        self.opened_at.retain(|market| boxes.access_to(market).is_some());
         self.boxes = boxes;
+        self.save(tx);
+    }
+
+    /// Closes the boxes that we had before the live seed.
+    pub(crate) fn close_legacy_boxes(&mut self, tx: &mut Tx<'_>) {
+        let open = std::mem::take(&mut self.legacy_boxes);
+        boxes::shift(tx, &self.legacy_box_seed(), Serves::Peer(self.id), &open, &[]);
         self.save(tx);
     }
 
@@ -77,6 +85,7 @@ impl Relationship {
         tx.delete(&Key::waiting(self.id));
         if self.boxes.is_needed {
             boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &[]);
+            boxes::shift(tx, &self.legacy_box_seed(), Serves::Peer(self.id), &self.legacy_boxes, &[]);
             tx.delete(&Key::boxed(self.id));
             tx.delete(&Key::postings(self.id));
         }
@@ -84,6 +93,8 @@ impl Relationship {
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::denied(self.id));
+        tx.delete(&Key::sweeps(self.id));
+        tx.delete(&Key::recalls(self.id));
         tx.delete(&Key::counter_boxes(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));

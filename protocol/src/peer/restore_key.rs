@@ -1,8 +1,8 @@
 //! The key of one restore, by which a company's domain ends its customers' pauses early (`docs/PROTOCOL.md` §7.3).
 //!
 //! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no backup holds it, and a
-//! key that stays published vouches for no later log. A signature goes out only after the peer has taken its log, and
-//! backups leave it out until then: a backup holds the offer of that log, and the two together would end a pause.
+//! key that stays published vouches for no later log. Once a domain has confirmed one restore, the next is not even
+//! taken without the domain or our person, so that an old backup can't displace the company.
 //!
 //! The customer's engine keeps the domain that she had proven before. The daemon asks [`Due`] when to read its file,
 //! and reports with [`Looked`].
@@ -19,7 +19,7 @@ use crate::{
         limits::{FORMER_KEYS_KEPT, RESTORE_KEYS_MAX, RESTORE_LOOK_EVERY},
         time::Timestamp,
     },
-    peer::{domain, incarnation, log, relationship::Relationship, watch_event},
+    peer::{domain, relationship::Relationship, watch_event},
     step::{
         answer::RestoreCheckView,
         command::PeerState,
@@ -29,7 +29,6 @@ use crate::{
         task::Task,
         tx::{Note, StepResult, Tx},
     },
-    wire::extras::RestoreProof,
 };
 
 /// The wait after the first look. It doubles up to [`RESTORE_LOOK_EVERY`].
@@ -124,44 +123,6 @@ impl Task for Seen {
     }
 }
 
-/// A signature that its peer has not been sent.
-#[derive(Serialize, Deserialize)]
-struct Unsent(RestoreProof);
-
-impl Coded for Unsent {}
-
-impl Unsent {
-    const BUCKET: u8 = 4;
-
-    fn key(peer: RelationshipId) -> Key {
-        Key::bucket_prefix(Table::Domains, Self::BUCKET).and(peer.as_bytes())
-    }
-}
-
-/// Whether a backup must leave out the row with this key.
-#[must_use]
-pub fn stays_home(key: &[u8]) -> bool {
-    key.starts_with(&[Table::Domains.byte(), Unsent::BUCKET])
-}
-
-/// Signs the log that a restore has just begun.
-pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, signer: &SigningIdentity) -> StoreResult<()> {
-    let statement = RestoreProof::statement(&peer.tag, peer.side.role(), log::own(tx, peer)?.log);
-    let signature = signer.sign(RestoreProof::SIGNED_AS, &statement).to_vec();
-    tx.put(&Unsent::key(peer.id), &Unsent(RestoreProof { key: signer.public().to_bytes(), signature }));
-    Ok(())
-}
-
-/// Our signature, for the first profile that is appended after the peer has taken the new log.
-pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreProof>> {
-    let Some(Unsent(proof)) = tx.get(&Unsent::key(peer.id))? else { return Ok(None) };
-    if incarnation::waits(tx, peer)? {
-        return Ok(None);
-    }
-    tx.delete(&Unsent::key(peer.id));
-    Ok(Some(proof))
-}
-
 /// What may end the pause of a restored company's newest log.
 #[derive(Debug, Serialize, Deserialize)]
 struct Awaited {
@@ -175,6 +136,12 @@ struct Awaited {
     until: Timestamp,
     /// When the domain named the key.
     confirmed: Option<Timestamp>,
+    /// Whether the domain confirmed a restore before this log's.
+    was_confirmed: bool,
+    /// An offer is not being taken until the domain names its key.
+    is_offer_waiting: bool,
+    /// The keys that the domain named when such an offer last waited.
+    named: Vec<[u8; 32]>,
 }
 
 impl Coded for Awaited {}
@@ -192,43 +159,90 @@ impl Awaited {
         tx.get(&Self::key(peer))
     }
 
-    /// The key to look for, while finding it would end a pause.
-    fn sought(&self, peer: &Relationship) -> Option<[u8; 32]> {
-        self.key.filter(|_| self.confirmed.is_none() && is_open(peer) && peer.doubts.paused_until.is_some())
+    /// Whether finding its key would end a pause.
+    fn may_end_pause(&self, peer: &Relationship) -> bool {
+        self.key.is_some() && self.confirmed.is_none() && peer.may_be_told() && peer.doubts.paused_until.is_some()
+    }
+
+    fn has_ever_confirmed(&self) -> bool {
+        self.was_confirmed || self.confirmed.is_some()
     }
 }
 
-fn is_open(peer: &Relationship) -> bool {
-    matches!(peer.state, PeerState::Paired | PeerState::Restored)
-}
-
-/// Settles which domain may vouch for the new log of a peer. Call it before any entry of that log is applied.
+/// The domain that may vouch for a peer's next log.
 ///
 /// A restored copy can prove a domain of its own and then restore again. So the domain stays the same while keys are
 /// kept of the home from before the first restore, which `follows_another` says.
-pub(crate) fn expect(tx: &mut Tx<'_>, peer: &Relationship, follows_another: bool) -> StoreResult<()> {
-    let domain =
-        if follows_another { Awaited::of(tx, peer.id)?.map(|row| row.domain) } else { domain::proven(tx, peer)? };
-    let (key, next) = (Awaited::key(peer.id), tx.wall());
-    let until = peer.doubts.paused_until.unwrap_or_default();
-    match domain {
-        Some(domain) => tx.put(&key, &Awaited { domain, key: None, looks: 0, next, until, confirmed: None }),
-        None if tx.has(&key)? => tx.delete(&key),
-        None => {}
+fn domain_that_counts(tx: &Tx<'_>, peer: &Relationship, follows_another: bool) -> StoreResult<Option<String>> {
+    if follows_another { Ok(Awaited::of(tx, peer.id)?.map(|row| row.domain)) } else { domain::proven(tx, peer) }
+}
+
+/// Whether an offer that this key has signed must wait for the peer's domain. If so, the domain's file is fetched.
+pub(crate) fn holds_back(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    follows_another: bool,
+    key: Option<[u8; 32]>,
+) -> StoreResult<bool> {
+    let Some(mut row) = Awaited::of(tx, peer.id)?.filter(Awaited::has_ever_confirmed) else { return Ok(false) };
+    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else { return Ok(false) };
+    let Some(key) = key else { return Ok(true) };
+    if row.domain == domain && row.named.contains(&key) {
+        return Ok(false);
+    }
+
+    if !row.is_offer_waiting {
+        row.is_offer_waiting = true;
+        // What the same domain named stays, or a thief's offers would wipe it before the true one is repeated.
+        if row.domain != domain {
+            row.domain = domain;
+            row.named.clear();
+        }
+        tx.put(&Awaited::key(peer.id), &row);
+        watch_event::of_case(tx, peer, "restore_signed", row.domain);
+    }
+    Ok(true)
+}
+
+/// Settles which domain may vouch for the new log of a peer, and which key it has to name. Call it before any entry of
+/// that log is applied.
+pub(crate) fn expect(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    follows_another: bool,
+    key: Option<[u8; 32]>,
+) -> StoreResult<()> {
+    let former = Awaited::of(tx, peer.id)?;
+    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else {
+        if former.is_some() {
+            tx.delete(&Awaited::key(peer.id));
+        }
+        return Ok(());
+    };
+
+    let was_confirmed = former.as_ref().is_some_and(Awaited::has_ever_confirmed);
+    let named = former.filter(|row| row.domain == domain).map(|row| row.named).unwrap_or_default();
+    let row = Awaited {
+        domain,
+        key,
+        looks: 0,
+        next: tx.wall(),
+        until: peer.doubts.paused_until.unwrap_or_default(),
+        confirmed: None,
+        was_confirmed,
+        is_offer_waiting: false,
+        named,
+    };
+    tx.put(&Awaited::key(peer.id), &row);
+    if row.may_end_pause(peer) {
+        watch_event::of_case(tx, peer, "restore_signed", row.domain);
     }
     Ok(())
 }
 
-/// Takes the signature in a peer's profile. Only the first of a log counts, so that a peer can't set the pace of looks.
-pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, proof: Option<RestoreProof>) -> StoreResult<()> {
-    let Some(proof) = proof.filter(|_| peer.doubts.paused_until.is_some()) else { return Ok(()) };
-    let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.key.is_none()) else { return Ok(()) };
-    if proof.is_for(&peer.tag, peer.side.role().other(), log::theirs(tx, peer)?.log) {
-        row.key = Some(proof.key);
-        tx.put(&Awaited::key(peer.id), &row);
-        watch_event::of_case(tx, peer, "restore_signed", row.domain);
-    }
-    Ok(())
+/// Whether the peer's present log was taken because its domain named its key. A rival without that is no contest.
+pub(crate) fn was_named_ahead(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(Awaited::of(tx, peer)?.is_some_and(|row| row.key.is_some_and(|key| row.named.contains(&key))))
 }
 
 /// Whether a domain ended a pause that would still be running.
@@ -241,21 +255,20 @@ pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Resto
     let Some(Awaited { domain, confirmed, .. }) = Awaited::of(tx, peer.id)? else { return Ok(None) };
     let is_paused = peer.doubts.paused_until.is_some();
     let confirmed = confirmed.filter(|at| !is_paused && tx.wall().since(*at) < FORMER_KEYS_KEPT);
-    Ok((is_open(peer) && (is_paused || confirmed.is_some())).then_some(RestoreCheckView { domain, confirmed }))
+    let is_open = peer.may_be_told() && peer.state != PeerState::Closed;
+    Ok((is_open && (is_paused || confirmed.is_some())).then_some(RestoreCheckView { domain, confirmed }))
 }
 
 /// Drops the rows of a relationship that is erased.
 pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
-    tx.delete(&Unsent::key(peer));
     tx.delete(&Awaited::key(peer));
 }
 
-/// One key to look for in a domain's file.
+/// One look at the keys of restores in a domain's file.
 #[derive(Clone, Debug)]
 pub struct Look {
     pub peer: RelationshipId,
     pub domain: String,
-    pub key: [u8; 32],
     /// How long it is until the look is due.
     pub wait: Duration,
 }
@@ -273,17 +286,20 @@ impl Task for Due {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(place.last_id()))?;
             // A clock that went back must not delay it.
             let wait = Some(row.next.since(tx.wall())).filter(|wait| *wait <= RESTORE_LOOK_EVERY).unwrap_or_default();
-            looks.extend(row.sought(&peer).map(|key| Look { peer: peer.id, domain: row.domain, key, wait }));
+            if row.may_end_pause(&peer) || row.is_offer_waiting {
+                looks.push(Look { peer: peer.id, domain: row.domain, wait });
+            }
         }
         Ok(looks.into_iter().min_by_key(|look| look.wait))
     }
 }
 
-/// Stores whether the file named the key, and plans the next look if it did not.
+/// Stores what the file named, and plans the next look.
 #[derive(Debug)]
 pub struct Looked {
     pub look: Look,
-    pub is_named: bool,
+    /// The keys of restores in the file. Only the first [`RESTORE_KEYS_MAX`] count.
+    pub named: Vec<[u8; 32]>,
 }
 
 impl Task for Looked {
@@ -291,24 +307,32 @@ impl Task for Looked {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Self { look, is_named } = self;
+        let Self { look, mut named } = self;
+        named.truncate(RESTORE_KEYS_MAX);
         let Some(mut peer) = Relationship::find(tx, look.peer)? else { return Ok(()) };
         // Another copy may have taken the peer's place while the file was fetched.
-        let row = Awaited::of(tx, peer.id)?.filter(|row| row.sought(&peer) == Some(look.key));
-        let Some(mut row) = row else { return Ok(()) };
+        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == look.domain) else { return Ok(()) };
         let now = tx.wall();
-        if is_named {
+
+        if row.may_end_pause(&peer) && row.key.is_some_and(|key| named.contains(&key)) {
             row.confirmed = Some(now);
             // The pause ends as it does by itself: once the former homes have been called, and none has answered.
             peer.doubts.paused_until = Some(now);
             peer.save(tx);
             tx.note(Note::PauseDue);
-        } else {
-            // The time is random, so that the customers of one company don't all ask at once.
-            let longest = RESTORE_LOOK_EVERY / 2 + RESTORE_LOOK_EVERY * u32::from(tx.random_bytes::<1>()[0]) / 512;
-            row.next = now.after(longest.min(FIRST_WAIT * (1 << row.looks.min(8))));
-            row.looks = row.looks.saturating_add(1);
         }
+        if std::mem::take(&mut row.is_offer_waiting) {
+            if named.iter().any(|key| Some(*key) != row.key) {
+                // The offer is judged again when it is repeated.
+                tx.touch(peer.id);
+            }
+            row.named = named;
+        }
+
+        // The time is random, so that the customers of one company don't all ask at once.
+        let longest = RESTORE_LOOK_EVERY / 2 + RESTORE_LOOK_EVERY * u32::from(tx.random_bytes::<1>()[0]) / 512;
+        row.next = now.after(longest.min(FIRST_WAIT * (1 << row.looks.min(8))));
+        row.looks = row.looks.saturating_add(1);
         tx.put(&Awaited::key(peer.id), &row);
         Ok(())
     }

@@ -16,7 +16,7 @@ use crate::{
         audit::{Actor, ActorKind, Deed, Line, LineView},
         codec::Coded,
         id::RelationshipId,
-        limits::USED_REPORT_EVERY,
+        limits::{SHORT_TEXT_MAX_BYTES, USED_REPORT_EVERY},
         purpose::Purpose,
         refusal::Refusal,
         time::Timestamp,
@@ -61,7 +61,9 @@ impl Row {
     fn add(&mut self, mut new: Line) {
         let is_alike = |line: &&mut Line| {
             let is_recent = (line.from..line.from.after(JOINED_WITHIN)).contains(&new.from);
-            is_recent && line.deed == new.deed && line.purpose == new.purpose
+            // Each invoice is named, for as long as the row has room.
+            let has_room = new.deed != Deed::Gave || line.paths.len() < PATHS_MAX;
+            is_recent && has_room && line.deed == new.deed && line.purpose == new.purpose
         };
         match self.lines.iter_mut().rev().find(is_alike) {
             Some(_) if new.deed.is_of_a_screen() => return,
@@ -284,6 +286,27 @@ impl Task for Viewed {
     }
 }
 
+/// Records an act of an employee that gave the engine no command: a change of a setting, or an attempt that was
+/// refused.
+#[derive(Debug)]
+pub struct Attempted {
+    pub operation: String,
+    pub was_refused: bool,
+}
+
+impl Task for Attempted {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        Refusal::check_length("operation", &self.operation, SHORT_TEXT_MAX_BYTES)?;
+        if tx.audit.actor.as_ref().is_some_and(|actor| actor.kind == ActorKind::Login) {
+            let deed = if self.was_refused { Deed::Refused } else { Deed::Changed };
+            note(tx, NOBODY, deed, None, [self.operation]);
+        }
+        Ok(())
+    }
+}
+
 /// Records that its caller searches what is lent for a purpose. Even the number of matches tells something.
 #[derive(Debug)]
 pub struct Searched(pub Purpose);
@@ -303,7 +326,7 @@ mod tests {
     use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
 
     fn read(audit: &mut Audit, tx: &mut Tx<'_>, person: RelationshipId, kind: ActorKind) {
-        tx.audit.actor = Some(Actor { kind, id: [kind as u8; 16], name: "Léa".to_owned() });
+        tx.audit.actor = Some(Actor { kind, id: [kind as u8; 16], name: "Léa".to_owned(), operation: None });
         note(tx, person, Deed::Read, None, ["contact/me/city"]);
         audit.keep(tx, false).unwrap();
     }

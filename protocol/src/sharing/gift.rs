@@ -6,6 +6,7 @@
 //! values count as our own.
 
 pub mod acceptance;
+pub(crate) mod pruning;
 
 use std::collections::BTreeSet;
 

@@ -22,7 +22,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, log::OwnLog, relationship::Relationship},
+    peer::{case::Case, relationship::Relationship},
     sharing::recipients,
     step::{
         command::{Direction, GrantState, GrantView, Mode, Purge, Recipient, Unconfirmed},
@@ -87,6 +87,8 @@ pub struct Grant {
     pub order: u64,
     /// Those to whom the holder may hand some of it.
     pub recipients: Vec<Recipient>,
+    /// The position of its `Granted` entry in our log. The rows of earlier releases have none.
+    pub granted_in: Option<(LogId, u64)>,
 }
 
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
@@ -192,6 +194,7 @@ impl Grant {
             last_use: None,
             uses: 0,
             reads: ReadCount::default(),
+            granted_in: None,
             revoked_in: None,
             lost: Vec::new(),
         }
@@ -370,6 +373,7 @@ impl Grant {
             purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
             purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
             unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
+            delivery: None,
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
             last_use: self.last_use,
@@ -387,20 +391,6 @@ impl Grant {
     #[must_use]
     pub fn ended_early(&self, now: Timestamp) -> bool {
         matches!(self.ended, Some(Ended::Expired { at }) if now < at)
-    }
-
-    /// Whether we ended all or part of it early, and the holder has a copy and has not acknowledged the end.
-    pub(crate) fn is_untold(&self, own: &OwnLog, now: Timestamp) -> bool {
-        let has_copy = matches!(self.mode, Mode::Follow | Mode::Once) && self.delivered_through > 0;
-        let is_agreed = matches!(self.ended, Some(Ended::Expired { at }) if at <= now);
-        let is_unheard = match self.revoked_in {
-            Some((log, sequence)) if log == own.log => own.acknowledged < sequence,
-            // The first entry of a later log lists the grants that continue.
-            Some(_) => own.acknowledged == 0,
-            None => self.ended_early(now),
-        };
-        let is_awaited = self.direction == Direction::Given && self.purge == Purge::Awaited && !self.given_back;
-        is_awaited && has_copy && is_unheard && !is_agreed
     }
 
     /// Whether it has ended and its holder has confirmed dropping all of it.

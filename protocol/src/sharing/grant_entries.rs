@@ -10,9 +10,9 @@ use crate::{
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
-        relationship::{Freeze, Relationship},
+        relationship::Relationship,
     },
-    sharing::{expiry, give_back, grant::Grant, grant_history, holding},
+    sharing::{expiry, give_back, grant::Grant, grant_history, holding, revocation::stop_lending},
     step::{
         command::{Direction, Mode, PeerState},
         store::StoreResult,
@@ -132,7 +132,8 @@ impl EntryHandler for Revoked {
 
 impl EntryHandler for Purged {
     type Row = Grant;
-    const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
+    const LINES: Lines =
+        &[("log-purged-unknown", &[]), ("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
@@ -142,27 +143,20 @@ impl EntryHandler for Purged {
 
     fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Self::Selectors { selectors, .. } = said.body() {
-            if matches!(peer.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored)) {
-                // Only one of two claimants has signed this. The other keeps its copy.
-                let unconfirmed = grant.awaited().into_iter().filter(|place| selectors.contains(place));
-                grant.lost.extend(unconfirmed);
-                grant.save(tx);
-                return Ok(());
-            }
             expiry::ended_there(tx, peer, &mut grant, (selectors, said.at()))?;
+            end_what_was_dropped(tx, peer, &mut grant, selectors)?;
             grant.purged(tx, selectors);
         }
-        if grant.mode != Mode::Give {
-            grant_history::of_grant(tx, peer, "purged", &grant, said.at());
-        }
-        if !grant.recipients.is_empty() {
-            grant_history::of_grant(tx, peer, "recipients_remain", &grant, said.at());
-        }
+        grant_history::of_purge(tx, peer, &grant, said.at());
         Ok(())
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         match self {
+            // An older copy of a home hears of loans that it does not know.
+            Self::Selectors { grant, .. } if names.case::<Grant>(*grant)?.is_none() => {
+                Ok(LogLine::new("log-purged-unknown"))
+            }
             Self::Selectors { grant, selectors } => names.of_grant("log-purged", *grant, selectors.iter().copied()),
             Self::Cells { grant, cells } => {
                 let places = cells.iter().map(|cell| cell.selector);
@@ -174,4 +168,18 @@ impl EntryHandler for Purged {
     fn concerns(&self, grant: GrantId) -> bool {
         matches!(self, Self::Selectors { grant: named, .. } | Self::Cells { grant: named, .. } if *named == grant)
     }
+}
+
+/// Ends the selectors that a holder has dropped while we still lend them. Another copy of our home took them back.
+fn end_what_was_dropped(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, dropped: &[u16]) -> StepResult<()> {
+    let mut places = grant.live_selectors();
+    places.retain(|place| dropped.contains(place));
+    if grant.ended.is_some() || places.is_empty() {
+        return Ok(());
+    }
+
+    stop_lending(tx, peer, grant, &places)?;
+    let places = places.into_iter().map(usize::from).collect();
+    grant_history::of_selectors(tx, peer, "revoked", grant, &places, tx.wall());
+    Ok(())
 }

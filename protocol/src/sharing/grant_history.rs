@@ -1,6 +1,6 @@
 //! Describes grants in watch events and in the lines of a relationship's history.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     model::{id::GrantId, time::Timestamp},
@@ -9,7 +9,11 @@ use crate::{
         relationship::Relationship,
     },
     sharing::grant::Grant,
-    step::{command::WatchEvent, store::StoreResult, tx::Tx},
+    step::{
+        command::{Mode, WatchEvent},
+        store::StoreResult,
+        tx::Tx,
+    },
 };
 
 pub(crate) fn of_grant(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, grant: &Grant, at: Timestamp) {
@@ -42,14 +46,30 @@ impl Names<'_, '_> {
         Ok(LogLine { grant: Some(grant), ..LogLine::new(id) }.selectors(selectors))
     }
 
-    /// A line about selectors of several grants. It names the grant if there is just one.
+    /// A line about selectors of several grants, each named once. It names the grant if there is just one.
     pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> StoreResult<LogLine> {
         let mut line = LogLine::new(id);
-        for (grant, place) in places {
-            line.selectors.extend(self.of_grant(id, *grant, [*place])?.selectors);
+        let mut rows = BTreeMap::new();
+        let mut named = BTreeSet::new();
+        for (grant, place) in places.iter().filter(|place| named.insert(**place)) {
+            if !rows.contains_key(grant) {
+                rows.insert(grant, self.case::<Grant>(*grant)?);
+            }
+            let lent = rows[grant].as_ref().and_then(|row| row.lent(*place));
+            line.selectors.extend(lent.map(|lent| lent.selector.to_string()));
         }
         line.grant =
             places.first().map(|(grant, _)| *grant).filter(|first| places.iter().all(|(grant, _)| grant == first));
         Ok(line)
+    }
+}
+
+/// Announces that the holder of a grant of ours has confirmed a purge.
+pub(crate) fn of_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
+    if grant.mode != Mode::Give {
+        of_grant(tx, peer, "purged", grant, at);
+    }
+    if !grant.recipients.is_empty() {
+        of_grant(tx, peer, "recipients_remain", grant, at);
     }
 }

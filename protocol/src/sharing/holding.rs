@@ -27,7 +27,7 @@ use crate::{
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
         gift,
         grant::{Ended, Grant, forget_end},
-        grant_history, recipients, systems,
+        grant_history, recipients, sweeps, systems,
     },
     step::{
         command::{Direction, Mode, NodeKind, Purge},
@@ -39,7 +39,7 @@ use crate::{
     },
     wire::{
         body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
-        recall::Recalled,
+        recall::SpentSweeps,
     },
 };
 
@@ -53,6 +53,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
+    sweeps::spend(tx, relationship.id, &order.extras().get::<SpentSweeps>().unwrap_or_default().0)?;
     let named = recipients::heard(order.extras().get(), &body.selectors);
     let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&named);
     let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
@@ -249,18 +250,8 @@ pub fn revoked(
     Ok(end_selectors(tx, relationship, grant, &places, at)?)
 }
 
-/// Applies a revocation that came ahead of its entry. That entry then changes nothing, and neither does a replay.
-pub(crate) fn recalled(tx: &mut Tx<'_>, relationship: &Relationship, loan: &Recalled) -> StoreResult<()> {
-    let Some(mut grant) = Grant::find_as(tx, relationship.id, loan.revoked.grant, Direction::Held)? else {
-        return Ok(());
-    };
-    let mut places = grant.live_selectors();
-    places.retain(|place| loan.revoked.selectors.contains(place));
-    let at = loan.at.min(tx.wall());
-    end_selectors(tx, relationship, &mut grant, &places, at)
-}
-
-fn end_selectors(
+/// Ends these selectors, which their lender has taken back.
+pub(crate) fn end_selectors(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,

@@ -27,7 +27,7 @@ use crate::{
         field_keys::{FieldKeyRow, keys_payload},
         flight, gift,
         grant::{Grant, Terms, check_terms},
-        recipients,
+        recipients, sweeps,
         terms::{choice::agreement_for, receipt},
     },
     step::{
@@ -108,7 +108,9 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         keys_payload(keys)
     });
     let keys = payload.as_ref().map(|payload| payload.as_slice());
-    let sequence = log::append_with(tx, relationship, &body, &grant.extras(), keys)?;
+    let extras = grant.extras().with_some(sweeps::spent(tx, relationship.id)?);
+    let sequence = log::append_with(tx, relationship, &body, &extras, keys)?;
+    grant.granted_in = Some((log::own(tx, relationship)?.log, sequence));
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
         for place in places {

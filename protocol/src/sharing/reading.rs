@@ -6,7 +6,7 @@
 mod cache;
 mod choice;
 pub(crate) mod loans;
-mod overlap;
+pub(crate) mod overlap;
 
 use std::collections::BTreeMap;
 
@@ -69,6 +69,16 @@ pub enum ReadOutcome {
         selector: u16,
         record: Option<Pseudonym>,
     },
+}
+
+impl ReadOutcome {
+    /// The grant that allows the read.
+    pub(crate) fn grant(&self) -> GrantId {
+        match self {
+            Self::Value { grant, .. } => *grant,
+            Self::Live { grant, .. } => grant.id,
+        }
+    }
 }
 
 /// Reads one field that a peer lends.

@@ -1,7 +1,5 @@
 //! The lender's side of a grant's end: revokes it, or closes it when it expires.
 
-use std::cmp::Reverse;
-
 use crate::{
     model::{id::RelationshipId, path::Selector, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
@@ -9,6 +7,7 @@ use crate::{
         delivery,
         field_keys::destroy_keys,
         grant::{Ended, Grant, forget_end, overlap},
+        recalls::Recalls,
     },
     step::{
         command::{Direction, Mode, Purge, RevokedGrant},
@@ -20,12 +19,11 @@ use crate::{
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
         kind::EntryKind,
-        recall::Recalled,
     },
 };
 
-/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, destroys the keys and drops
-/// unacknowledged payloads.
+/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, lists the recall, destroys
+/// the keys and drops unacknowledged payloads.
 pub(crate) fn take_back(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -36,6 +34,7 @@ pub(crate) fn take_back(
     // selectors.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
     log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
+    Recalls::add_loan(tx, grant)?;
     stop_lending(tx, relationship, grant, places)
 }
 
@@ -109,19 +108,6 @@ fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
         Job::DropDue { grant: grant.id }.start(tx);
     }
     Ok(())
-}
-
-/// The revocations of which this peer may still hold a copy and has not heard, newest first.
-pub(crate) fn unacknowledged(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<Recalled>> {
-    let (own, mut loans) = (log::own(tx, relationship)?, Vec::new());
-    for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, tx.wall())) {
-        let taken_back = grant.awaited().into_iter().filter_map(|place| Some((place, grant.lent(place)?.taken_back?)));
-        let (selectors, times): (Vec<u16>, Vec<Timestamp>) = taken_back.unzip();
-        loans
-            .extend(times.into_iter().max().map(|at| Recalled { at, revoked: Revoked { grant: grant.id, selectors } }));
-    }
-    loans.sort_by_key(|loan| Reverse(loan.at));
-    Ok(loans)
 }
 
 /// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and selector.

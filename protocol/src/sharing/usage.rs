@@ -3,25 +3,29 @@
 //! A use is counted only where a value is handed out. A read must take microseconds, so counts collect briefly in
 //! memory and then in the store, and are sent as one `Used` entry when the peer is connected. Counts that a crash loses
 //! are never reported. A report is an honest node's statement, not a proof.
+//!
+//! Screens read the [`totals`] of the reports that arrive, since a peer can send half a million of them.
+
+pub(crate) mod listing;
+pub mod totals;
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, HashMap, btree_map::Entry},
     time::Duration,
 };
 
 use serde::{Deserialize, Serialize};
 
+use self::totals::{Addition, Totals};
 use crate::{
     model::{
         codec::Coded,
         id::{GrantId, LogId, RelationshipId},
         limits::{SELECTORS_MAX, USED_REPORT_EVERY},
-        path::ONLY_FOR,
         time::{Now, Timestamp},
-        value::month_of,
     },
     peer::{
-        budget::Budget,
+        budget::{Budget, ROW_BYTES},
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -33,14 +37,15 @@ use crate::{
         grant_history,
     },
     step::{
-        command::{Direction, Unusual, UsedView},
+        command::{Direction, PeerState},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
     },
     wire::{
-        body::{UseLine, Used},
+        body::{UseLine, Used, WireBody},
         extras::{DownloadedLines, Extras, PassedTo, ReadReason, UseNote, UseNotes},
+        kind::EntryKind,
     },
 };
 
@@ -82,6 +87,31 @@ const KEPT_TAG: [u8; 16] = [1; 16];
 /// The key of a stored report has this byte more if it is about a download. Older releases still read the row.
 const DOWNLOAD_MARK: u8 = 1;
 
+/// What a line of a report counts against the budget. It is as little as it takes to name it, so that years of hourly
+/// reports fit.
+const LINE_BYTES: u64 = 8;
+
+/// Whether the report under this key is about a download.
+fn is_download(key: &Key) -> bool {
+    const UNMARKED_BYTES: usize = 1 + 16 + 16 + 8 + 2;
+    key.as_bytes().len() > UNMARKED_BYTES
+}
+
+/// The grants that lines of reports name, each read once.
+#[derive(Default)]
+struct Grants(BTreeMap<(RelationshipId, GrantId), Option<Grant>>);
+
+impl Grants {
+    /// The grant of a line, if it exists and has the line's selector.
+    fn with_line(&mut self, tx: &Tx<'_>, peer: RelationshipId, line: &UseLine) -> StoreResult<Option<&Grant>> {
+        let grant = match self.0.entry((peer, line.grant)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(Grant::find(tx, peer, line.grant)?),
+        };
+        Ok(grant.as_ref().filter(|grant| grant.lent(line.selector).is_some()))
+    }
+}
+
 /// One line of a report, with its note and where its values went.
 type Line = (UseLine, UseNote, Went);
 
@@ -115,13 +145,21 @@ pub(crate) fn report_passed(
     let sequence = log::append_with(tx, peer, &Used { lines: lines.clone() }, &extras, None)?;
     let lines = lines.into_iter().map(|line| (line, note.clone(), Went::To(to.to_owned()))).collect();
     let log = log::own(tx, peer)?.log;
-    keep(tx, peer, log, sequence, Direction::Held, at, lines);
-    Ok(())
+    Ok(keep(tx, peer, log, sequence, Direction::Held, at, lines)?)
 }
 
 /// The recipient whose handing over this entry of a log reports.
 pub(crate) fn passed_to(tx: &Tx<'_>, peer: RelationshipId, log: LogId, sequence: u64) -> StoreResult<Option<String>> {
     Ok(tx.get::<Report>(&Key::use_report(peer, log, sequence, 0))?.and_then(|report| report.passed_to))
+}
+
+/// The selectors of ours that an entry of the peer reports as downloaded.
+pub(crate) fn downloaded_in(names: &Names<'_, '_>, wire: &WireBody) -> StoreResult<Vec<String>> {
+    let Ok((body, extras)) = Used::read(&wire.bytes) else { return Ok(Vec::new()) };
+    let indexes = extras.get::<DownloadedLines>().unwrap_or_default().0;
+    let lines = indexes.into_iter().filter_map(|index| body.lines.get(usize::from(index)));
+    let places = Vec::from_iter(lines.map(|line| (line.grant, line.selector)));
+    Ok(names.of_grants("log-used", &places)?.selectors)
 }
 
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
@@ -146,10 +184,13 @@ pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     Ok(())
 }
 
+/// The counts by grant, selector and reason.
+type Counts = HashMap<(RelationshipId, GrantId, u16, String), Count>;
+
 /// Counts in memory.
 #[derive(Debug, Default)]
 pub struct Uses {
-    counts: HashMap<(RelationshipId, GrantId, u16, String), Count>,
+    counts: Counts,
     since: Option<Duration>,
 }
 
@@ -174,9 +215,25 @@ impl Uses {
 
     /// Moves the counts from memory to the store. Returns the relationships concerned.
     pub fn write(&mut self, tx: &mut Tx<'_>) -> StoreResult<Vec<RelationshipId>> {
+        self.since = None;
+        Self::store(tx, std::mem::take(&mut self.counts))
+    }
+
+    /// Reports all that was counted for a peer that has ended the relationship. The answer to its `Closed` may be the
+    /// last message that reaches it.
+    pub(crate) fn report_last(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+        if peer.state != PeerState::Closed || !peer.may_be_told() {
+            return Ok(());
+        }
+        // The counts of others stay in memory, where they survive if the peer makes this step fail.
+        Self::store(tx, self.counts.extract_if(|(id, ..), _| *id == peer.id).collect())?;
+        report(tx, peer)
+    }
+
+    fn store(tx: &mut Tx<'_>, counts: Counts) -> StoreResult<Vec<RelationshipId>> {
         let mut concerned = Vec::new();
         // The counts are sorted, so that the writes do not depend on the hash map's random order.
-        for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
+        for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(counts) {
             let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
             if !count.reason.is_empty()
                 && !tx.has(&key)?
@@ -200,7 +257,6 @@ impl Uses {
                 concerned.push(relationship);
             }
         }
-        self.since = None;
         Ok(concerned)
     }
 }
@@ -244,8 +300,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     let body = Used { lines: counts };
     let sequence = log::append_with(tx, relationship, &body, &Extras::of(notes.as_ref()).with_some(downloaded), None)?;
     let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines);
-    Ok(())
+    Ok(keep(tx, relationship, log, sequence, Direction::Held, tx.wall(), lines)?)
 }
 
 /// Adds a line without a count for each field that a system has begun to keep. What does not fit goes into the next
@@ -266,6 +321,7 @@ fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> Stor
     Ok(())
 }
 
+/// Stores the lines of an entry, and adds those about our own grants to the totals.
 fn keep(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -274,17 +330,36 @@ fn keep(
     direction: Direction,
     at: Timestamp,
     lines: Vec<Line>,
-) {
-    for (index, (line, note, went)) in lines.into_iter().enumerate() {
-        let index = u16::try_from(index).expect("lines are capped");
+) -> StoreResult<()> {
+    let mut rows = Vec::new();
+    for (index, (line, note, went)) in (0..).zip(lines) {
         let key = Key::use_report(relationship.id, log, sequence, index);
         let (key, passed_to) = match went {
             Went::Nowhere => (key, None),
             Went::IntoFile => (key.and(&[DOWNLOAD_MARK]), None),
             Went::To(name) => (key, Some(name)),
         };
-        tx.put(&key, &Report { at, direction, line, note, passed_to });
+        rows.push((key, Report { at, direction, line, note, passed_to }));
     }
+
+    // This comes before the rows are stored, since missing totals are made from the stored rows.
+    if direction == Direction::Given && !rows.is_empty() {
+        let mut grants = Grants::default();
+        let mut addition = Addition::default();
+        for (key, report) in &rows {
+            if let Some(grant) = grants.with_line(tx, relationship.id, &report.line)? {
+                addition.push(grant, report, is_download(key));
+            }
+        }
+        let mut totals = Totals::of(tx, relationship)?;
+        totals.add(tx, relationship, at, addition)?;
+        totals.save(tx, relationship);
+    }
+
+    for (key, report) in &rows {
+        tx.put(key, report);
+    }
+    Ok(())
 }
 
 /// Records a live read that we answered with a value in the entry `sequence`. The holder need not report it.
@@ -300,90 +375,9 @@ pub(crate) fn answered(
     let at = tx.wall();
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
     let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note, Went::Nowhere)]);
+    keep(tx, relationship, log, sequence, Direction::Given, at, vec![(line, note, Went::Nowhere)])?;
     grant_history::of_selectors(tx, relationship, "used", grant, &[usize::from(selector)].into(), at);
     Ok(())
-}
-
-/// Counts the uses of each month, from reports with their month, their path, purpose and reason, and their count.
-///
-/// One look at a name and an address is reported for each field. So the fields of one record that were used for the
-/// same purpose and reason count as often as the most used of them. Computed answers, and details that were filled
-/// in for one company, are seen in the same look.
-pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3], u64)>) -> BTreeMap<M, u64> {
-    let mut records = BTreeMap::<_, BTreeMap<&str, u64>>::new();
-    for (month, [path, purpose, reason], count) in reports.filter(|(.., count)| *count > 0) {
-        let (record, field) = path.rsplit_once('/').unwrap_or((path, ""));
-        let sum = records.entry((month, record, purpose, reason)).or_default().entry(field).or_default();
-        *sum = sum.saturating_add(count);
-    }
-    let mut looks = BTreeMap::<_, (u64, u64)>::new();
-    for ((month, record, purpose, reason), fields) in records {
-        let ((others, answers), most) =
-            (looks.entry((month, purpose, reason)).or_default(), fields.into_values().max());
-        match ["answer", ONLY_FOR].contains(&record.split('/').next().unwrap_or_default()) {
-            true => *answers = most.unwrap_or(0).max(*answers),
-            false => *others = others.saturating_add(most.unwrap_or(0)),
-        }
-    }
-    let mut months = BTreeMap::<M, u64>::new();
-    for ((month, ..), (others, answers)) in looks {
-        let sum = months.entry(month).or_default();
-        *sum = sum.saturating_add(others.max(answers));
-    }
-    months
-}
-
-/// Flags a month with more than three times the median use of earlier months. This starts three months after the first
-/// use.
-fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
-    months.keys().next().filter(|first| month - **first >= 3)?;
-    let mut earlier: Vec<u64> = months.range(..month).map(|(_, count)| *count).collect();
-    earlier.sort_unstable();
-    let (count, usual) = (*months.get(&month)?, earlier[earlier.len() / 2]);
-    (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
-}
-
-/// Lists the use reports exchanged with a peer, for one grant or for all, oldest first.
-pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> StoreResult<Vec<UsedView>> {
-    let mut views = Vec::new();
-    let reports = tx.scan_all::<Report>(&Key::use_reports_of(relationship.id))?;
-    // The peer dates its own reports, so each date is clamped to the lifetime of the relationship.
-    let month = |view: &UsedView| month_of(view.at.max(relationship.since).min(tx.wall()).day());
-    let unmarked_bytes = Key::use_report(relationship.id, relationship.my_log, 0, 0).as_bytes().len();
-    for (key, report) in reports {
-        let downloaded = key.as_bytes().len() > unmarked_bytes;
-        let Some(grant) = Grant::find(tx, relationship.id, report.line.grant)? else { continue };
-        let Some(lent) = grant.lent(report.line.selector) else { continue };
-        let view = UsedView {
-            unusual: None,
-            passed_to: report.passed_to,
-            at: report.at,
-            peer: relationship.petname.clone(),
-            direction: report.direction,
-            grant: grant.shown.to_string(),
-            path: lent.selector.to_string(),
-            purpose: report.line.purpose,
-            count: report.line.count,
-            from: report.line.from,
-            to: report.line.to,
-            reason: Some(report.note.reason).filter(|reason| !reason.is_empty() && !downloaded),
-            downloaded,
-            kept: report.note.kept,
-        };
-        views.push((report.line.grant, view));
-    }
-    let given = views.iter().map(|(_, view)| view).filter(|view| view.direction == Direction::Given);
-    let months = by_month(given.map(|view| {
-        (month(view), [&view.path, view.purpose.as_str(), view.reason.as_deref().unwrap_or_default()], view.count)
-    }));
-    let wanted = views.into_iter().filter(|(grant, _)| of.is_none_or(|of| of == *grant));
-    let mut views = Vec::from_iter(wanted.map(|(_, view)| UsedView {
-        unusual: unusual(&months, month(&view)).filter(|_| view.direction == Direction::Given),
-        ..view
-    }));
-    views.sort_by_key(|view| view.at);
-    Ok(views)
 }
 
 impl EntryHandler for Used {
@@ -393,15 +387,17 @@ impl EntryHandler for Used {
         ("log-kept", &["selectors"]),
         ("log-used-and-kept", &["selectors", "count", "kept"]),
     ];
-    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+    // A report may cross the end of the relationship.
+    const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        // A line counts as little as it takes to name it, so that years of hourly reports fit.
-        if Budget::UseReports.charge(tx, peer, 8 * said.body().lines.len() as u64)?.is_none() {
+        // After the end only a last few reports are to come, so a line counts in full.
+        let line_bytes = if peer.state == PeerState::Closed { ROW_BYTES } else { LINE_BYTES };
+        if Budget::UseReports.charge(tx, peer, line_bytes * said.body().lines.len() as u64)?.is_none() {
             return Ok(());
         }
         let mut lines = Vec::new();
@@ -436,8 +432,7 @@ impl EntryHandler for Used {
             lines.push((line.clone(), note, went));
         }
         let log = log::theirs(tx, peer)?.log;
-        keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines);
-        Ok(())
+        Ok(keep(tx, peer, log, said.sequence(), Direction::Given, said.at(), lines)?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -465,19 +460,7 @@ impl EntryHandler for Used {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
-
-    #[test]
-    fn a_month_is_unusual_only_against_a_habit() {
-        let usual = |counts: &[u64]| {
-            let months: BTreeMap<i32, u64> = (1..).zip(counts.iter().copied()).collect();
-            unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
-        };
-        assert_eq!(
-            [usual(&[2, 30, 1, 7]), usual(&[2, 2, 2, 6]), usual(&[2, 2, 70]), usual(&[1, 9])],
-            [Some(2), None, None, None]
-        );
-    }
+    use crate::{engine::fixtures::Ours, peer::relationship::Side};
 
     #[test]
     fn reads_with_ever_new_reasons_are_all_counted_and_fit_one_report() {

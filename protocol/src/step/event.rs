@@ -1,7 +1,10 @@
 //! The engine's input.
 
 use crate::{
-    model::id::{Exchange, Link, Origin, OutboundId, RelationshipId},
+    model::{
+        id::{Exchange, Link, Origin, OutboundId, RelationshipId},
+        market::BoxAddress,
+    },
     step::{
         command::{AnyCommand, Ticket},
         effect::{Channel, Serves},
@@ -29,6 +32,12 @@ pub enum Event {
     Stored { outbound_id: OutboundId },
     /// A kept message lay in the box of this peer. `post` is its whole bytes, and the same may come again.
     Collected { peer: RelationshipId, post: Vec<u8> },
+    /// The same for a box of the counter.
+    CollectedAtCounter { post: Vec<u8> },
+    /// A market has opened our box for this peer.
+    BoxOpened { peer: RelationshipId, address: BoxAddress },
+    /// A market says that our box for this peer is not there.
+    BoxMissing { peer: RelationshipId, address: BoxAddress },
     /// A link was closed.
     LinkDown { link: Link },
     /// A dial failed.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use allod_crypto::SecretKey;
+use allod_crypto::{CryptoRng, SecretKey};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
@@ -15,6 +15,11 @@ impl StoredKey {
     #[must_use]
     pub fn keep(key: &SecretKey) -> Self {
         Self(Box::new(*key.expose()))
+    }
+
+    /// Draws a key.
+    pub fn random(rng: &mut dyn CryptoRng) -> Self {
+        Self::keep(&SecretKey::random(rng))
     }
 
     /// Copies secret bytes for storing in a row.

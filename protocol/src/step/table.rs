@@ -83,6 +83,8 @@ tables! {
     Entries = b'L', Raw;
     /// The keys of entries: body (1), payload (2).
     EntryKeys = b'K', Tight;
+    /// Where a log is whole again, if a backup left out its older entries.
+    LogStarts = 0xb7, Tight;
     /// Pairs of conflicting entries that prove a fork.
     ForkProofs = b'Z', Raw;
     /// Open grants, both ways.
@@ -149,8 +151,8 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0), and since when
-    /// it says that it does not know us (1).
+    /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0), since when
+    /// it says that it does not know us (1), and the sweeps of both sides (2).
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
@@ -167,7 +169,7 @@ tables! {
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1). The keys of our
-    /// restores (2), what may end a peer's pause (3), and our unsent signatures of new logs (4).
+    /// restores (2), and what may end a peer's pause (3). Earlier releases used 4.
     Domains = b'8', Tight;
     /// The asks that a rule answered.
     Ruled = b'9', Tight;
@@ -256,6 +258,12 @@ tables! {
     Calls = 0xa0, Padded;
     /// These calls in the order in which they are forgotten. The keys say it all, so the rows are empty.
     CallEnds = 0xa1, Raw;
+    /// The revocations that each peer has not confirmed.
+    Recalls = 0xb0, Tight;
+    /// The peers that have not been heard since a market lost our box for them.
+    LostBoxes = 0xb1, Tight;
+    /// The totals of the uses that each peer has reported.
+    UseTotals = 0xb8, Tight;
 }
 
 impl Table {
@@ -436,6 +444,7 @@ keys! {
     entries_of(log: Scoped<LogId>) = Entries[log.as_bytes()];
     entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
         EntryKeys[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
+    log_start(log: Scoped<LogId>) = LogStarts[log.as_bytes()];
     fork_proof(log: Scoped<LogId>, sequence: u64) = ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
     waiting(id: RelationshipId) = Waiting[id.as_bytes()];
     vocabulary(id: RelationshipId) = Vocabularies[id.as_bytes()];
@@ -444,6 +453,9 @@ keys! {
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
     denied(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
+    sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
+    recalls(id: RelationshipId) = Recalls[id.as_bytes()];
+    lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];
@@ -484,6 +496,9 @@ keys! {
     use_report(relationship: RelationshipId, log: LogId, sequence: u64, index: u16) =
         UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes(), &index.to_be_bytes()];
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
+    use_reports_in(relationship: RelationshipId, log: LogId, sequence: u64) =
+        UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes()];
+    use_totals(relationship: RelationshipId) = UseTotals[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
     boxed(id: RelationshipId) = Boxed[id.as_bytes()];

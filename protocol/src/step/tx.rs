@@ -104,6 +104,8 @@ pub enum Note {
     Asked(RelationshipId, AskId),
     /// The peer confirmed the pairing.
     Confirmed(RelationshipId),
+    /// The peer sent a new profile.
+    Described(RelationshipId),
     /// The key of its hints may have changed.
     Rekeyed(RelationshipId),
     /// A pause has reached its end sooner than planned.
@@ -114,6 +116,10 @@ pub enum Note {
     MarketsChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
+    /// The recall for this peer has changed, or the ways that it can take.
+    Recall(RelationshipId),
+    /// This peer has ended the pause that followed our restore.
+    Believed(RelationshipId),
     /// One of our limits was reached, by this peer if it is known.
     Reached(Limit, Option<RelationshipId>),
     /// Something may be due for this wish.
@@ -411,11 +417,8 @@ impl<'a> Tx<'a> {
     }
 
     fn seal(&mut self, key: &Key, plain: &[u8]) {
-        let bucket = self.vault.bucket(key.bucket());
-        let (generation, padding) = (bucket.generation().to_le_bytes(), padding_of(key.as_bytes()));
-        let key = key.as_bytes();
-        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, self.rng);
-        self.batch.put(key.to_vec(), stored);
+        let stored = seal_row(self.vault, key.as_bytes(), plain, self.rng);
+        self.batch.put(key.as_bytes().to_vec(), stored);
     }
 
     /// Writes a row as it is.
@@ -552,6 +555,13 @@ fn padding_of(key: &[u8]) -> Padding {
         Some(Sealing::Padded) => Padding::Padme,
         _ => Padding::None,
     }
+}
+
+/// Seals a row under the newest key of its bucket.
+pub(crate) fn seal_row(vault: &Vault, key: &[u8], plain: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
+    let bucket = vault.bucket(Key::bucket_of(key).unwrap_or(0));
+    let generation = bucket.generation().to_le_bytes();
+    seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding_of(key), rng)
 }
 
 /// Opens a stored row without decoding it: the generation of its key, and its plaintext.

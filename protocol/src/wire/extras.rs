@@ -5,24 +5,25 @@
 
 use std::collections::BTreeMap;
 
-use allod_crypto::{Role, VerifyKey, xwing};
+use allod_crypto::{Role, SigningIdentity, VerifyKey, sha256, xwing};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_bytes::ByteBuf;
 
 use crate::{
     model::{
         codec::{self, DecodeError},
-        id::LogId,
+        id::{GrantId, LogId},
         limits::{
-            CLAUSES_MAX, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
-            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX,
-            SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
+            CLAUSES_MAX, DEVICE_LOANS_MAX_BYTES, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX,
+            MARKETS_MAX, NAME_MAX_BYTES, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
+            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX,
+            SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         market::BoxAddress,
         path::{FieldName, Kind},
         time::Timestamp,
     },
-    wire::header::Hash,
+    wire::{header::Hash, recall::SpentSweeps, session::Offer},
 };
 
 /// A body or an extra, with the limits and version that its reader checks.
@@ -79,10 +80,15 @@ extras! {
     17 => Outcome, on [16];
     19 => Covered, on [16];
     21 => DownloadedLines, on [14];
-    23 => BoxList, on [1, 2];
+    23 => BoxList, on [1, 2, 21];
     25 => NamedRecipients, on [5, 7];
     27 => PassedTo, on [14];
-    29 => RestoreProof, on [2];
+    29 => RestoreProof, on [21];
+    31 => LiveKey, on [1, 2, 21];
+    33 => CounterList, on [1, 2, 21];
+    35 => LiveProof, on [21];
+    37 => SpentSweeps, on [7, 21];
+    39 => UndeliveredLoans, on [34];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -234,17 +240,26 @@ impl RestoreProof {
     /// The domain-separation string of the signature.
     pub const SIGNED_AS: &'static str = "allod/restore/1";
 
-    /// What the restore's key signs.
+    /// Signs the offer of one side of a relationship.
     #[must_use]
-    pub fn statement(tag: &Hash, role: Role, log: LogId) -> Vec<u8> {
-        [tag.as_slice(), &[role.byte()], log.as_bytes()].concat()
+    pub fn new(signer: &SigningIdentity, tag: &Hash, role: Role, offer: &Offer) -> Self {
+        let signature = signer.sign(Self::SIGNED_AS, &Self::statement(tag, role, offer));
+        Self { key: signer.public().to_bytes(), signature: signature.to_vec() }
     }
 
-    /// Whether it was signed for this log of this side of this relationship.
+    /// What the restore's key signs. A later backup holds the signature and the log's id, but not its chain value.
     #[must_use]
-    pub(crate) fn is_for(&self, tag: &Hash, role: Role, log: LogId) -> bool {
+    pub fn statement(tag: &Hash, role: Role, offer: &Offer) -> Vec<u8> {
+        [tag.as_slice(), &[role.byte()], offer.log.as_bytes(), &sha256(&[&offer.chain])].concat()
+    }
+
+    /// Whether it was signed for this offer of this side of this relationship.
+    #[must_use]
+    pub(crate) fn is_for(&self, tag: &Hash, role: Role, offer: &Offer) -> bool {
         self.signature.as_slice().try_into().is_ok_and(|signature| {
-            VerifyKey::from_bytes(self.key).verify(Self::SIGNED_AS, &Self::statement(tag, role, log), signature).is_ok()
+            VerifyKey::from_bytes(self.key)
+                .verify(Self::SIGNED_AS, &Self::statement(tag, role, offer), signature)
+                .is_ok()
         })
     }
 }
@@ -252,6 +267,80 @@ impl RestoreProof {
 impl WithinLimits for RestoreProof {
     fn is_within_limits(&self) -> bool {
         self.signature.len() == 64
+    }
+}
+
+/// The public half of the writer's live key, whose secret half is in no backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LiveKey(pub [u8; 32]);
+
+impl WithinLimits for LiveKey {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+/// The live key's signature of a log that answers a restore. It shows that its writer was not restored too.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LiveProof(#[serde(with = "serde_bytes")] pub Vec<u8>);
+
+impl LiveProof {
+    /// The domain-separation string of the signature.
+    pub const SIGNED_AS: &'static str = "allod/live/1";
+
+    /// Signs as one side of a relationship. `logs` are the writer's new log and the reader's.
+    #[must_use]
+    pub fn new(live: &SigningIdentity, tag: &Hash, role: Role, logs: [LogId; 2]) -> Self {
+        Self(live.sign(Self::SIGNED_AS, &Self::statement(tag, role, logs)).to_vec())
+    }
+
+    /// What the live key signs.
+    #[must_use]
+    pub fn statement(tag: &Hash, role: Role, [writers, readers]: [LogId; 2]) -> Vec<u8> {
+        [tag.as_slice(), &[role.byte()], writers.as_bytes(), readers.as_bytes()].concat()
+    }
+
+    /// Whether this key signed it for these logs.
+    pub(crate) fn is_for(&self, live: &VerifyKey, tag: &Hash, role: Role, logs: [LogId; 2]) -> bool {
+        let statement = Self::statement(tag, role, logs);
+        self.0.as_slice().try_into().is_ok_and(|signature| live.verify(Self::SIGNED_AS, &statement, signature).is_ok())
+    }
+}
+
+impl WithinLimits for LiveProof {
+    fn is_within_limits(&self) -> bool {
+        self.0.len() == 64
+    }
+}
+
+/// The boxes of a company's counter, in strictly ascending order of market.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CounterList(pub Vec<BoxAddress>);
+
+impl WithinLimits for CounterList {
+    fn is_within_limits(&self) -> bool {
+        (1..=MARKETS_MAX).contains(&self.0.len()) && self.0.is_sorted_by(|one, next| one.market < next.market)
+    }
+}
+
+/// Those of the loans in a device's state that their holders have not received, or whose end they have not.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UndeliveredLoans(pub Vec<UndeliveredLoan>);
+
+/// One of [`UndeliveredLoans`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UndeliveredLoan {
+    pub grant: GrantId,
+    /// Whether it is the end of the whole loan that has not arrived.
+    pub is_taken_back: bool,
+    /// Whether a market keeps it.
+    pub is_kept: bool,
+}
+
+impl WithinLimits for UndeliveredLoans {
+    fn is_within_limits(&self) -> bool {
+        // A loan takes more than sixteen bytes of the state.
+        (1..=DEVICE_LOANS_MAX_BYTES / 16).contains(&self.0.len())
     }
 }
 

@@ -35,26 +35,9 @@ pub struct Binding {
 }
 
 impl Binding {
-    pub(super) fn aad(&self, kind: &'static [u8]) -> Vec<u8> {
-        let aad = Aad::new(kind).hash(&self.tag).u8(self.writer.byte());
+    fn aad(&self) -> Vec<u8> {
+        let aad = Aad::new(AAD_KIND).hash(&self.tag).u8(self.writer.byte());
         aad.id(self.writers_log.as_bytes()).id(self.readers_log.as_bytes()).finish()
-    }
-
-    pub(super) fn seal(
-        &self,
-        kind: &'static [u8],
-        plain: &[u8],
-        forward: &SecretKey,
-        slot: [u8; 16],
-        rng: &mut dyn CryptoRng,
-    ) -> Vec<u8> {
-        let sealed = seal(&key_of(forward), Domain::Kept, &self.aad(kind), plain, Padding::Steps, rng);
-        Post::Kept { slot, sealed }.encode()
-    }
-
-    pub(super) fn open<T: Coded>(&self, kind: &'static [u8], post: &[u8], forward: &SecretKey) -> Option<T> {
-        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else { return None };
-        T::decode(&open(&key_of(forward), Domain::Kept, &self.aad(kind), &sealed, Padding::Steps).ok()?).ok()
     }
 }
 
@@ -64,13 +47,17 @@ impl Kept {
 
     /// The bytes of its post, which replaces the earlier one with the same slot.
     pub fn seal(&self, forward: &SecretKey, binding: &Binding, slot: [u8; 16], rng: &mut dyn CryptoRng) -> Vec<u8> {
-        binding.seal(AAD_KIND, &Zeroizing::new(self.encode()), forward, slot, rng)
+        let plain = Zeroizing::new(self.encode());
+        let sealed = seal(&key_of(forward), Domain::Kept, &binding.aad(), &plain, Padding::Steps, rng);
+        Post::Kept { slot, sealed }.encode()
     }
 
     /// Opens a post. `None` unless it is a kept message under this key and binding, and within its limits.
     #[must_use]
     pub fn open(post: &[u8], forward: &SecretKey, binding: &Binding) -> Option<Self> {
-        binding.open::<Self>(AAD_KIND, post, forward).filter(|kept| kept.sync.is_within_limits())
+        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else { return None };
+        let plain = open(&key_of(forward), Domain::Kept, &binding.aad(), &sealed, Padding::Steps).ok()?;
+        Self::decode(&plain).ok().filter(|kept| kept.sync.is_within_limits())
     }
 }
 

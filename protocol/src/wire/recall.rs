@@ -1,28 +1,61 @@
-//! Revocations that go ahead of a large kept message (`docs/PROTOCOL.md` §27.5).
+//! A revocation that needs neither a session nor a log, and its receipt (`docs/PROTOCOL.md` §15.4).
 //!
-//! A log arrives in order, so a revocation can stand behind more news than a full market accepts. A recall is always
-//! small enough. It is signed, since the key of its seal is in the holder's backups too.
+//! A log arrives in order and from one copy of a home only, so it can't be the only way to end a loan. A recall uses
+//! nothing but keys of the pairing, which every copy and every backup has. Its receipt is signed with the holder's live
+//! key, which no backup has.
 
 use std::collections::BTreeSet;
 
-use allod_crypto::{CryptoRng, SecretKey, VerifyKey};
+use allod_crypto::{Aad, CryptoRng, Domain, Padding, Role, SecretKey, SigningIdentity, VerifyKey, open, seal};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::{self, Coded},
-        limits::RECALL_MAX_BYTES,
+        id::RouteId,
+        limits::{RECALL_MAX_BYTES, SWEEPS_NAMED_MAX},
         time::Timestamp,
     },
-    wire::{body::Revoked, extras::WithinLimits, kept::Binding},
+    wire::{body::Revoked, extras::WithinLimits, header::Hash},
 };
 
-const AAD_KIND: &[u8] = b"recall";
+const RECALL: &[u8] = b"recall";
+const RECEIPT: &[u8] = b"recall-receipt";
+
+/// What a recall and its receipt are bound to.
+#[derive(Debug)]
+pub struct RecallBinding {
+    /// The hash of the pairing handshake.
+    pub tag: Hash,
+    /// The lender's role in the pairing.
+    pub lender: Role,
+    pub restore_psk: SecretKey,
+}
+
+impl RecallBinding {
+    fn aad(&self, kind: &'static [u8]) -> Vec<u8> {
+        Aad::new(kind).hash(&self.tag).u8(self.lender.byte()).finish()
+    }
+
+    fn key(&self) -> SecretKey {
+        self.restore_psk.derive(b"allod/recall-key/1")
+    }
+
+    fn seal(&self, kind: &'static [u8], value: &impl Coded, rng: &mut dyn CryptoRng) -> Vec<u8> {
+        seal(&self.key(), Domain::Kept, &self.aad(kind), &value.encode(), Padding::Steps, rng)
+    }
+
+    fn open<T: Coded>(&self, kind: &'static [u8], sealed: &[u8]) -> Option<T> {
+        let plain = open(&self.key(), Domain::Kept, &self.aad(kind), sealed, Padding::Steps).ok()?;
+        T::decode(&plain).ok()
+    }
+}
 
 /// The plaintext of a recall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recall {
     pub loans: Vec<Recalled>,
+    pub sweep: Option<Sweep>,
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -34,6 +67,23 @@ pub struct Recalled {
     pub revoked: Revoked,
 }
 
+/// The order to end all of the lender's loans, also those that its writer does not know. It acts once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sweep {
+    pub id: [u8; 16],
+    pub at: Timestamp,
+}
+
+/// An extra that names the writer's last sweeps. One that arrives after this entry must not end what the entry lends.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SpentSweeps(pub Vec<Sweep>);
+
+impl WithinLimits for SpentSweeps {
+    fn is_within_limits(&self) -> bool {
+        (1..=SWEEPS_NAMED_MAX).contains(&self.0.len())
+    }
+}
+
 impl Coded for Recall {
     const MAX_BYTES: usize = RECALL_MAX_BYTES;
 }
@@ -43,36 +93,111 @@ impl Recall {
     pub const SIGNED_AS: &str = "allod/recall/1";
 
     /// A recall of as many of the first `loans` as fit. `sign` signs with the lender's key of the relationship.
-    pub fn new(mut loans: Vec<Recalled>, binding: &Binding, sign: impl FnOnce(&[u8]) -> [u8; 64]) -> Self {
+    pub fn new(
+        mut loans: Vec<Recalled>,
+        sweep: Option<Sweep>,
+        binding: &RecallBinding,
+        sign: impl FnOnce(&[u8]) -> [u8; 64],
+    ) -> Self {
         // These are the version, the length of the list, and the signature with its length.
-        let mut size_bytes = 2 + 3 + 65;
+        let mut size_bytes = 2 + 3 + 65 + codec::length_of(&sweep);
         loans.retain(|loan| {
             size_bytes += codec::length_of(loan);
             size_bytes <= RECALL_MAX_BYTES
         });
-        Self { signature: sign(&signed_bytes(&loans, binding)).to_vec(), loans }
+
+        let mut recall = Self { loans, sweep, signature: Vec::new() };
+        recall.signature = sign(&recall.signed_bytes(binding)).to_vec();
+        recall
     }
 
-    /// The bytes of its post.
-    pub fn seal(&self, forward: &SecretKey, binding: &Binding, slot: [u8; 16], rng: &mut dyn CryptoRng) -> Vec<u8> {
-        binding.seal(AAD_KIND, &self.encode(), forward, slot, rng)
+    /// Its bytes on the wire: the holder's route id of the pairing, and then the sealed recall.
+    pub fn seal(&self, route: RouteId, binding: &RecallBinding, rng: &mut dyn CryptoRng) -> Vec<u8> {
+        [route.as_bytes().as_slice(), &binding.seal(RECALL, self, rng)].concat()
     }
 
-    /// Opens a post. `None` unless it is a recall under this key and binding, within its limits, and the lender's.
+    /// The route id by which a holder finds the relationship of these bytes.
     #[must_use]
-    pub fn open(post: &[u8], forward: &SecretKey, binding: &Binding, lender: &VerifyKey) -> Option<Self> {
-        let recall: Self = binding.open(AAD_KIND, post, forward)?;
+    pub fn route(bytes: &[u8]) -> Option<RouteId> {
+        bytes.first_chunk().copied().map(RouteId::from_bytes)
+    }
+
+    /// Opens these bytes. `None` unless they are a recall under this binding, within its limits, and the lender's.
+    #[must_use]
+    pub fn open(bytes: &[u8], binding: &RecallBinding, lender: &VerifyKey) -> Option<Self> {
+        let (_, sealed) = bytes.split_first_chunk::<16>()?;
+        let recall: Self = binding.open(RECALL, sealed)?;
         let signature = recall.signature.as_slice().try_into().ok()?;
-        lender.verify(Self::SIGNED_AS, &signed_bytes(&recall.loans, binding), signature).ok()?;
+        lender.verify(Self::SIGNED_AS, &recall.signed_bytes(binding), signature).ok()?;
+
         // Naming one large grant many times would make the holder load it each time.
         let mut named = BTreeSet::new();
         let is_allowed = |loan: &Recalled| loan.revoked.is_within_limits() && named.insert(loan.revoked.grant);
         recall.loans.iter().all(is_allowed).then_some(recall)
     }
+
+    fn signed_bytes(&self, binding: &RecallBinding) -> Vec<u8> {
+        let mut bytes = binding.aad(RECALL);
+        codec::append(&self.loans, &mut bytes);
+        codec::append(&self.sweep, &mut bytes);
+        bytes
+    }
 }
 
-fn signed_bytes(loans: &[Recalled], binding: &Binding) -> Vec<u8> {
-    let mut bytes = binding.aad(AAD_KIND);
-    codec::append(&loans, &mut bytes);
-    bytes
+/// What a holder says of one recalled loan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LoanOutcome {
+    /// It holds no such grant. One may still be on its way.
+    Unknown,
+    /// It reads nothing more under these selectors.
+    Ended,
+    /// It has dropped its copies, and so have its systems.
+    Purged,
+}
+
+/// A holder's answer to a recall. It also says that the recall's sweep has acted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Receipt {
+    /// One for each loan of the recall, in the same order.
+    pub outcomes: Vec<LoanOutcome>,
+    #[serde(with = "serde_bytes")]
+    pub signature: Vec<u8>,
+}
+
+impl Coded for Receipt {
+    const MAX_BYTES: usize = RECALL_MAX_BYTES;
+}
+
+impl Receipt {
+    /// The domain of its signature.
+    pub const SIGNED_AS: &str = "allod/recall-receipt/1";
+
+    /// The receipt of a recall, signed with the holder's live key.
+    #[must_use]
+    pub fn new(outcomes: Vec<LoanOutcome>, recall: &Recall, binding: &RecallBinding, holder: &SigningIdentity) -> Self {
+        let mut receipt = Self { outcomes, signature: Vec::new() };
+        receipt.signature = holder.sign(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding)).to_vec();
+        receipt
+    }
+
+    /// Its bytes on the wire.
+    pub fn seal(&self, binding: &RecallBinding, rng: &mut dyn CryptoRng) -> Vec<u8> {
+        binding.seal(RECEIPT, self, rng)
+    }
+
+    /// Opens these bytes. `None` unless they are the receipt of this very recall, signed with this live key.
+    #[must_use]
+    pub fn open(bytes: &[u8], recall: &Recall, binding: &RecallBinding, holder: &VerifyKey) -> Option<Self> {
+        let receipt: Self = binding.open(RECEIPT, bytes)?;
+        let signature = receipt.signature.as_slice().try_into().ok()?;
+        holder.verify(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding), signature).ok()?;
+        (receipt.outcomes.len() == recall.loans.len()).then_some(receipt)
+    }
+
+    fn signed_bytes(&self, recall: &Recall, binding: &RecallBinding) -> Vec<u8> {
+        let mut bytes = binding.aad(RECEIPT);
+        bytes.extend(&recall.signature);
+        codec::append(&self.outcomes, &mut bytes);
+        bytes
+    }
 }

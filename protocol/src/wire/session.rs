@@ -52,6 +52,11 @@ pub enum SessionRequest {
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
+    /// A sealed [`crate::wire::recall::Recall`]. Answered by [`SessionAnswer::Receipt`] or `Unknown`.
+    Recall {
+        #[serde(with = "serde_bytes")]
+        recall: Vec<u8>,
+    },
 }
 
 /// An answer on the session channel.
@@ -67,6 +72,11 @@ pub enum SessionAnswer {
     },
     /// The session is unknown, and the sender has to start a new one. After a hello: its keys are unknown.
     Unknown,
+    /// A sealed [`crate::wire::recall::Receipt`].
+    Receipt {
+        #[serde(with = "serde_bytes")]
+        sealed: Vec<u8>,
+    },
 }
 
 impl Coded for SessionRequest {}

@@ -13,6 +13,11 @@ use allod_protocol::{
         AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, NamedRecipient,
         NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks, Spoken, UseNote, UseNotes,
     },
+    wire::{
+        extras::{CounterList, LiveKey, LiveProof, UndeliveredLoan, UndeliveredLoans},
+        recall::{SpentSweeps, Sweep},
+        session::Offer,
+    },
 };
 use serde_json::{Value as Json, json};
 
@@ -55,9 +60,13 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let mut proof = DomainProof { domain, key, until: at(1_800_000_000_000), signature: Vec::new() };
     proof.signature = signer.sign(DomainProof::SIGNED_AS, &proof.statement(&tag(), Role::Inviter)).to_vec();
     let (restorer, log) = (SigningIdentity::from_bytes(&bytes32("restore key")), bytes16("restored log"));
-    let statement = RestoreProof::statement(&tag(), Role::Inviter, LogId::from_bytes(log));
-    let signature = restorer.sign(RestoreProof::SIGNED_AS, &statement).to_vec();
-    let restored = RestoreProof { key: restorer.public().to_bytes(), signature };
+    let offer = Offer { log: LogId::from_bytes(log), chain: bytes32("restored chain") };
+    let restored = RestoreProof::new(&restorer, &tag(), Role::Inviter, &offer);
+    let live = SigningIdentity::from_bytes(&bytes32("live key"));
+    let readers_log = bytes16("reader's log");
+    let live_proof = LiveProof::new(&live, &tag(), Role::Inviter, [offer.log, LogId::from_bytes(readers_log)]);
+    let sweeps = |count| SpentSweeps(vec![Sweep { id: bytes16("sweep"), at: at(1_795_000_000_000) }; count]);
+    let undelivered = UndeliveredLoan { grant: bytes16("grant").into(), is_taken_back: true, is_kept: false };
     let terms = |languages: [&str; 2]| {
         let sentences = vec![(languages[0].into(), "Tell me.".into()), (languages[1].into(), "Prévenez-moi.".into())];
         AskTerms { salt: bytes16("salt"), clauses: vec![Clause { machine: "obligation dpv:Notice".into(), sentences }] }
@@ -129,8 +138,18 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Granted, follow", &named(&[]), "malformed"),
         on("Used", &PassedTo("DPD".into()), "read"),
         on("Used", &PassedTo("x".repeat(65)), "malformed"),
-        on("Profile", &restored, "read"),
-        on("Profile", &RestoreProof { signature: vec![7; 63], ..restored.clone() }, "malformed"),
+        on("Resumed", &restored, "read"),
+        on("Resumed", &RestoreProof { signature: vec![7; 63], ..restored.clone() }, "malformed"),
+        on("Resumed", &boxes(&["a.example"]), "read"),
+        on("Paired", &LiveKey(live.public().to_bytes()), "read"),
+        on("Profile", &CounterList(boxes(&["a.example", "b.example"]).0), "read"),
+        on("Profile", &CounterList(boxes(&["a", "b", "c", "d"]).0), "malformed"),
+        on("Resumed", &live_proof, "read"),
+        on("Resumed", &LiveProof(vec![7; 63]), "malformed"),
+        on("Granted, follow", &sweeps(1), "read"),
+        on("Resumed", &sweeps(9), "malformed"),
+        on("Device, state", &UndeliveredLoans(vec![undelivered]), "read"),
+        on("Device, state", &UndeliveredLoans(Vec::new()), "malformed"),
     ];
     let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
     let cases: [(&str, u16, Vec<u8>, &str); 13] = [
@@ -155,7 +174,9 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     check(
         "extras.json",
         "Each extra behind the named body of bodies.json, then other bodies. Each case starts from no state: the bytes alone decide. \
-         The domain proof is signed for the inviter of the relationship with this tag, and the restore's proof for its log `log`.",
-        json!({ "tag": hex(&tag()), "log": hex(&log), "extras": extras.as_slice(), "cases": cases }),
+         The domain proof is signed for the inviter of the relationship with this tag, and the restore's proof for its log `log` \
+         with the chain value `chain`. The live proof is by `live_key`, for that log and `readers_log`.",
+        json!({ "tag": hex(&tag()), "log": hex(&log), "chain": hex(&offer.chain), "readers_log": hex(&readers_log),
+            "live_key": hex(&live.public().to_bytes()), "extras": extras.as_slice(), "cases": cases }),
     );
 }

@@ -7,7 +7,7 @@ use allod_crypto::{
 use allod_protocol::{
     model::{
         address::dial_address,
-        id::{GrantId, LogId},
+        id::{GrantId, LogId, RouteId},
         limits::KEPT_SMALL_BYTES,
         market::{BoxSecret, MarketUrl},
     },
@@ -16,7 +16,7 @@ use allod_protocol::{
     wire::{
         body::{Acknowledged, Revoked},
         kept::{Binding, Kept},
-        recall::{Recall, Recalled},
+        recall::{LoanOutcome, Recall, RecallBinding, Recalled, Receipt, Sweep},
         session::Sync,
     },
 };
@@ -50,30 +50,59 @@ fn texts() -> Vec<Value> {
     cases.into_iter().map(case).collect()
 }
 
-/// A recall, and those that its reader drops.
-fn recalls(binding: &Binding, slot: [u8; 16]) -> Value {
-    let [lender, other] = ["signing", "other signing"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
+/// A recall with its receipt, and those that their readers drop.
+fn recalls() -> Value {
+    let [lender, other, live] =
+        ["signing", "other signing", "live"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
+    let binding = &RecallBinding { tag: bytes32("tag"), lender: Role::Inviter, restore_psk: key("restore psk") };
+    let route = RouteId::from_bytes(bytes16("route"));
+    let sweep = Some(Sweep { id: bytes16("sweep"), at: at(1_795_000_000_000) });
     let loan = |name: &str, selectors: &[u16]| Recalled {
         at: at(1_795_000_000_000),
         revoked: Revoked { grant: GrantId::from_bytes(bytes16(name)), selectors: selectors.to_vec() },
     };
-    let signed = |loans, by: &SigningIdentity| Recall::new(loans, binding, |bytes| by.sign(Recall::SIGNED_AS, bytes));
-    let seal = |recall: &Recall| recall.seal(&key("forward"), binding, slot, &mut TestRng::named("recall"));
-    let open = |post: &[u8]| Recall::open(post, &key("forward"), binding, &lender.public());
+    let signed =
+        |loans, by: &SigningIdentity| Recall::new(loans, sweep, binding, |bytes| by.sign(Recall::SIGNED_AS, bytes));
+    let seal = |recall: &Recall| recall.seal(route, binding, &mut TestRng::named("recall"));
+    let open = |bytes: &[u8]| Recall::open(bytes, binding, &lender.public());
+
     let recall = signed(vec![loan("one", &[0, 2]), loan("two", &[1])], &lender);
     assert_eq!(open(&seal(&recall)).as_ref(), Some(&recall));
     let longest = seal(&signed((0..3_000).map(|number| loan(&number.to_string(), &[0])).collect(), &lender));
-    assert!(longest.len() <= KEPT_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
+    assert!(longest.len() + 64 <= KEPT_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
     let refused = [
         ("signed by somebody else", signed(recall.loans.clone(), &other)),
         ("without a selector", signed(vec![loan("one", &[])], &lender)),
         ("with one grant twice", signed(vec![loan("one", &[0]), loan("one", &[1])], &lender)),
+        ("with its sweep taken out", Recall { sweep: None, ..recall.clone() }),
     ];
     let refused = refused.map(|(name, recall)| {
         assert_eq!(open(&seal(&recall)), None, "{name}");
-        json!({ "name": name, "post": hex(&seal(&recall)) })
+        json!({ "name": name, "bytes": hex(&seal(&recall)) })
     });
-    json!({ "content": shown(&recall), "post": hex(&seal(&recall)), "refused": refused })
+
+    let outcomes = vec![LoanOutcome::Purged, LoanOutcome::Ended];
+    let seal_receipt = |receipt: &Receipt| receipt.seal(binding, &mut TestRng::named("receipt"));
+    let open_receipt = |receipt: &Receipt| Receipt::open(&seal_receipt(receipt), &recall, binding, &live.public());
+    let receipt = Receipt::new(outcomes.clone(), &recall, binding, &live);
+    assert_eq!(open_receipt(&receipt).as_ref(), Some(&receipt));
+    let another = signed(vec![loan("three", &[0]), loan("four", &[0])], &lender);
+    let refused_receipts = [
+        ("signed with another key", Receipt::new(outcomes.clone(), &recall, binding, &other)),
+        ("of another recall", Receipt::new(outcomes, &another, binding, &live)),
+        ("with one outcome too few", Receipt::new(vec![LoanOutcome::Purged], &recall, binding, &live)),
+    ];
+    let refused_receipts = refused_receipts.map(|(name, receipt)| {
+        assert_eq!(open_receipt(&receipt), None, "{name}");
+        json!({ "name": name, "bytes": hex(&seal_receipt(&receipt)) })
+    });
+
+    json!({
+        "signing_seed": hex(&bytes32("signing")), "live_key_seed": hex(&bytes32("live")), "tag": hex(&binding.tag),
+        "restore_psk": hex(&bytes32("restore psk")), "route": shown(&route),
+        "content": shown(&recall), "bytes": hex(&seal(&recall)), "refused": refused,
+        "receipt": { "content": shown(&receipt), "bytes": hex(&seal_receipt(&receipt)), "refused": refused_receipts },
+    })
 }
 
 #[test]
@@ -106,10 +135,10 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         "reach.json",
         "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
          address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its market. The seals draw the \
-         dice `kept`. The recall is signed with the box's signing seed, and its seals draw the dice `recall`.",
+         dice `kept`. The recall is the inviter's. Its seals draw the dice `recall`, and those of its receipt `receipt`.",
         json!({
             "box": {
-                "signing_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
+                "live_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
                 "name": hex(&secret.name().0), "slot": hex(&boxes::slot(&seed)),
             },
             "backup": {
@@ -122,7 +151,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
                 "readers_log": shown(&readers_log), "content": shown(&with(1)), "post": hex(&post),
             },
             "refused": refused,
-            "recall": recalls(&binding, boxes::recall_slot(&seed)),
+            "recall": recalls(),
         }),
     );
 }

@@ -30,7 +30,7 @@ use allod_protocol::{
         kept::{Binding, Kept},
         pair::{PairAnswer, PairRequest},
         post::Post,
-        recall::Recall,
+        recall::{Recall, RecallBinding, Receipt},
         session::{Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -159,10 +159,16 @@ pub fn hint(bytes: &[u8]) {
     }
 }
 
-/// A kept message or a recall: its plaintext, and a post that anybody may have put into a box.
+/// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put into a box.
 pub fn kept(bytes: &[u8]) {
     coded::<Kept>(bytes);
     coded::<Recall>(bytes);
+    coded::<Receipt>(bytes);
+    let restore_psk = allod_crypto::SecretKey::from_bytes([3; 32]);
+    let binding = RecallBinding { tag: [1; 32], lender: allod_crypto::Role::Inviter, restore_psk };
+    let lender = allod_crypto::SigningIdentity::from_bytes(&[4; 32]).public();
+    assert!(Recall::open(bytes, &binding, &lender).is_none(), "a forged recall opens");
+
     let log = LogId::from_bytes([2; 16]);
     let binding = Binding { tag: [1; 32], writer: allod_crypto::Role::Inviter, writers_log: log, readers_log: log };
     assert!(Kept::open(bytes, &allod_crypto::SecretKey::from_bytes([3; 32]), &binding).is_none(), "a forgery opens");

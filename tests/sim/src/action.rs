@@ -652,6 +652,6 @@ fn named(selectors: &[Selector]) -> String {
     selectors.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }
 
-fn purpose() -> Purpose {
+pub(crate) fn purpose() -> Purpose {
     Purpose::parse("DeliveryOfGoods").expect("a known purpose")
 }

@@ -47,6 +47,7 @@ pub mod network;
 pub mod node;
 pub mod rng;
 pub mod story;
+pub mod theft;
 pub mod trace;
 pub mod trade;
 pub mod whose;

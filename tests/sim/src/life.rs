@@ -352,9 +352,12 @@ impl Life {
             if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node) {
                 self.world.command(node, command::AcceptBackup { peer: known.petname.clone() });
             }
-            if (known.state == PeerState::Restored || known.paused) && self.world.runs(node) {
-                self.world.command(node, command::Resume { peer: known.petname });
-                self.world.note_fault("what a restore suspended goes on");
+            // One command resumes our own grants, and another ends the peer's pause.
+            for is_due in [known.state == PeerState::Restored, known.paused] {
+                if is_due && self.world.runs(node) {
+                    self.world.command(node, command::Resume { peer: known.petname.clone() });
+                    self.world.note_fault("what a restore suspended goes on");
+                }
             }
         }
     }

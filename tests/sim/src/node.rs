@@ -1,12 +1,15 @@
 //! A simulated node, which stands in for the daemon's process and its machine.
 
+use std::borrow::Cow;
 use std::{cell::RefCell, collections::VecDeque};
 
 use allod_crypto::{Protection, Vault};
 use allod_protocol::{
     engine::{Engine, Settings},
     model::time::{Now, Timestamp},
+    operations::backup,
     peer::platform::Platform,
+    step::store::Batch,
     step::{command::NodeKind, event::Event},
 };
 
@@ -71,6 +74,29 @@ pub struct SimNode {
 }
 
 impl SimNode {
+    /// What a backup of its home holds.
+    ///
+    /// # Panics
+    /// If a row does not open.
+    #[must_use]
+    pub fn backup(&self) -> SimDisk {
+        let vault = self.vault();
+        let mut rng = TestRng::stream(self.disk.rows().len() as u64, "backup");
+        let mut changes = Batch::new();
+        for (key, stored) in self.disk.rows() {
+            match backup::export(&vault, key, stored, &mut rng).expect("a home holds together") {
+                Some(Cow::Borrowed(_)) => {}
+                Some(Cow::Owned(changed)) => changes.put(key.clone(), changed),
+                None => changes.delete(key.clone()),
+            }
+        }
+
+        let mut disk = self.disk.clone();
+        disk.forgive();
+        disk.commit(&changes).expect("the disk is whole");
+        disk
+    }
+
     /// A node that was set up and never started.
     #[must_use]
     pub fn new(id: NodeId, name: &str, kind: NodeKind, reach: Reach, seed: u64) -> Self {

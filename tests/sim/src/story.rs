@@ -165,6 +165,16 @@ impl World {
         self.done(node, command::Resume { peer })
     }
 
+    /// Ends the pause of a restored peer by a node's yes, and lets what waited arrive. If the node was restored too,
+    /// this also resumes its grants to the peer.
+    pub fn believe(&mut self, node: NodeId, restored: NodeId) {
+        if self.peer(node, restored).state == command::PeerState::Restored {
+            self.resume(node, restored);
+        }
+        self.resume(node, restored);
+        self.settle();
+    }
+
     /// Stops a node, and restores it from a backup.
     pub fn put_back(&mut self, node: NodeId, backup: SimDisk) {
         self.stop(node);
@@ -357,7 +367,7 @@ impl World {
     /// Uses that a node knows of with another.
     pub fn used(&mut self, node: NodeId, other: NodeId) -> Vec<UsedView> {
         let peer = Some(self.name(other).to_owned());
-        self.done(node, view::Used { peer, page: all() }).items
+        self.done(node, view::Used { peer, since: None, page: all() }).items
     }
 
     /// Asks another for fields. Returns the ask's id.

@@ -352,6 +352,7 @@ impl World {
         self.trace.say(now_us, || format!("{} is put back from a backup", node.name));
         node.disk = backup;
         node.disk.forgive();
+        node.disk = node.backup();
         let (vault, now, kind) = (node.vault(), node.now(now_us), node.settings().kind);
         let mut after = None;
         loop {
@@ -520,10 +521,18 @@ impl World {
     /// Lets time pass.
     pub fn run_for(&mut self, span: Duration) {
         let end = self.now_us + micros(span);
-        while self.queue.first_key_value().is_some_and(|((at, _), _)| *at <= end) {
+        while self.step_before(end) {}
+    }
+
+    /// Takes the next step if it comes by this time, and returns whether it did. Otherwise that time has come.
+    pub fn step_before(&mut self, end_us: u64) -> bool {
+        let has_step = self.queue.first_key_value().is_some_and(|((at, _), _)| *at <= end_us);
+        if has_step {
             self.step();
+        } else {
+            self.now_us = end_us;
         }
-        self.now_us = end;
+        has_step
     }
 
     /// Lets time pass until nothing happens any more, two minutes at most.

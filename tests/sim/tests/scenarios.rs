@@ -40,10 +40,12 @@ mod scenarios {
     mod pairing;
     mod parts;
     mod promises;
+    mod pruning;
     mod purposes;
     mod put_back;
     mod reaching;
     mod reading;
+    mod recalling;
     mod recipients;
     mod removing;
     mod restoring;

@@ -55,6 +55,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         scale: 1,
         carried: Carried::default(),
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
+        metrics: None,
     };
     let mut market = Market::start(config, Arc::new(ThisMachine)).await.map_err(|error| error.to_string())?;
     println!("ready");

@@ -11,6 +11,9 @@ fn main() -> ExitCode {
         Some((first, rest)) if first == allod_tests::bench::customers::NAME => allod_tests::bench::customers::run(rest),
         Some((first, rest)) if first == allod_tests::bench::shards::NAME => allod_tests::bench::shards::run(rest),
         Some((first, rest)) if first == allod_tests::bench::health::NAME => allod_tests::bench::health::run(rest),
+        Some((first, [uses])) if first == "FLOOD" && uses.starts_with(|letter: char| letter.is_ascii_digit()) => {
+            uses.parse().map(allod_tests::bench::flood::run_with).map_err(|_| format!("{uses} is no number of uses"))
+        }
         Some((first, rest)) if first == allod_tests::bench::mail::NAME => allod_tests::bench::mail::run(rest),
         Some((first, rest)) if allod_tests::bench::market::NAMES.contains(&first.as_str()) => {
             allod_tests::bench::market::run(first, rest)

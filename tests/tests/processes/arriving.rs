@@ -140,5 +140,8 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
     copy.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "forked");
     until("the newer one is told of that", 30, || says(&ana, "peers").contains("two computers"));
-    assert_eq!(ana.does("set contact/me/city=Metz")["told"][0]["because"], "contested");
+    until("the newer one learns what has ended", 30, || {
+        ana.items("grants --given").iter().all(|grant| grant["state"] == "revoked")
+    });
+    assert!(ana.does("set contact/me/city=Metz")["told"][0].is_null());
 }

@@ -98,6 +98,8 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     let back = put_back(&world, alice, &file, engine);
     until("the shop was heard", 30, || back.tries("resume shop --yes").is_ok());
     assert_eq!(state_of(&back, "shop"), "paired");
+    shop.awaits_refusal("contact/me/city", from, "lease_over");
+    shop.does(&format!("resume '{from}' --yes"));
     // The state is that of the backup, except for what was revoked or lent since.
     shop.awaits("contact/me/city", from, "Paris");
     for gone in ["phone", "email"] {

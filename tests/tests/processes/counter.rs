@@ -45,6 +45,28 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
 }
 
 #[test]
+fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let ana = world.person("ana");
+    let old = shop.does("code add --ask contact/me/city --purpose delivery");
+    assert_eq!(shop.refused("code replace").exit, 2, "it needs a yes");
+
+    let new = shop.items("code replace --yes").remove(0);
+    assert_eq!((&new["replaces"], &new["ask"], &new["addresses"]), (&old["id"], &old["ask"], &old["addresses"]));
+    let said = ana.refused(&format!("accept {} --yes", old["code"].as_str().unwrap())).message;
+    assert!(said.contains("The company has withdrawn this code."), "{said}");
+
+    let tab = crate::answering::Tab::of(&shop);
+    assert!(tab.get("/code/replace").contains("Replace all codes?"));
+    tab.post("/code/replace", "");
+    let [newest] = &shop.items("code")[..] else { panic!("one code is in use") };
+    assert_ne!(newest["id"], new["id"]);
+    ana.does(&format!("accept {} --yes", newest["code"].as_str().unwrap()));
+    until("the request arrives", 60, || !ana.items("asks").is_empty());
+}
+
+#[test]
 fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let world = World::new(Engine::Sled);
     let (mut shop, ana, ben) = (world.vendor("shop"), world.person("ana"), world.person("ben"));

@@ -75,9 +75,9 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
     let (shop, eve) = (world.vendor("shop"), world.person("10042"));
     invites(&shop, &eve, "");
     let (tab, set) = (Tab::of(&shop), "set order/1/item=lamp --about 10042");
-    let screen = format!("/customers/{}", shop.does("peers show 10042")["id"].as_str().unwrap());
+    let screen = format!("/customers/{}", shop.does("peers show peer-10042")["id"].as_str().unwrap());
     assert!(tab.get(&screen).contains("name=\"chosen\" autocomplete=\"off\" value=\"\""));
-    for form in ["chosen=", "name=10042"] {
+    for form in ["chosen=", "name=peer-10042"] {
         tab.post(&format!("{screen}/name"), form);
         assert_eq!(shop.refused(set).code, "not_found");
     }

@@ -84,6 +84,29 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
 }
 
 #[test]
+fn a_customer_follows_the_new_key_of_a_company_by_herself() {
+    let world = World::new(Engine::Sled);
+    let web = web(&world);
+    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let shop = home(&world, &web, "shop", "vendor").started();
+    let publish =
+        |own: &Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    let is_proven_with = |own: &Value| {
+        let domain = &ana.does("peers show shop")["domain"];
+        domain["state"] == "proven" && domain["key"] == own["key"]
+    };
+    let old = shop.does("domain prove shop.example");
+    publish(&old).unwrap();
+    pair(&shop, &ana);
+    until("it is proven", 60, || is_proven_with(&old));
+
+    let new = shop.does("domain prove shop.example --new-key");
+    assert!(!new["file"].as_str().unwrap().contains(old["key"].as_str().unwrap()), "{new}");
+    publish(&new).unwrap();
+    until("the new key is proven", 120, || is_proven_with(&new));
+}
+
+#[test]
 fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
     let world = World::new(Engine::Sled);
     let web = web(&world);

@@ -46,7 +46,8 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     assert_eq!(rows(&shop, false), ["Ana", "Camille", "Zoé"]);
 
     // A number that was given by mistake takes its record along when it is corrected.
-    let her = shop.does("peers customer 0041 0041")["id"].as_str().unwrap().to_owned();
+    assert_eq!(shop.refused("peers show 0041").code, "not_found", "it is only what she calls herself");
+    let her = shop.does("peers customer peer-0041 0041")["id"].as_str().unwrap().to_owned();
     assert_eq!(rows(&shop, true), ["Ben", "Camille"]);
     shop.does(&format!("peers customer {her} 0043"));
     shop.does(&format!("peers rename {her} Eve"));

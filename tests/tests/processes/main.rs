@@ -29,6 +29,7 @@ mod large_shard;
 mod ledger;
 mod letters;
 mod linking;
+mod losing_a_market;
 mod mail_reading;
 mod mailboxes;
 mod mailed_letters;

@@ -226,6 +226,9 @@ fn by_no_route_does_an_employee_make_a_friend_another_customer() {
     for (path, body) in &attempts {
         assert_eq!(call_as(&shop, "Sam", path, body).as_deref(), Some("staff-owner-labels"), "{path} {body}");
     }
+    let refusals = &shop.items("audit --by Sam")[0];
+    assert_eq!((&refusals["deed"], &refusals["count"]), (&json!("refused"), &json!(attempts.len())));
+    assert_eq!(refusals["paths"], json!(["peer_customer", "peer_account", "rename", "invite"]));
     assert_eq!(shop.refused("set invoice/1/total=9 --about 10042").exit, 4);
     assert_eq!(shop.refused("set invoice/1/total=9 --about 10043").exit, 4);
 
@@ -328,6 +331,10 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     for line in ["Sam gave Ana", "Sam asked Ana", "Sam changed Ana", "Sam connected -"] {
         assert!(sams.contains(&line.to_owned()), "{line}: {sams:?}");
     }
+    let told = shop.types("audit --by Sam").good().said();
+    assert!(told.contains("invoice 1") && told.contains("muting messages"), "{told}");
+    assert_eq!(vic.get("/data").status, 403);
+    assert_eq!(shop.items("audit --by Vic")[0]["paths"], json!(["GET /data"]));
 
     olga.get("/audit");
     assert_eq!(audit(&shop, "--by Olga"), [""; 0]);
@@ -335,6 +342,10 @@ fn the_audit_has_each_change_by_a_login_and_each_look_at_a_customers_record() {
     call_as(&shop, "Olga", &format!("/v1/peers/{id}/rename"), &json!({"to": "Anna"}));
     call_as(&shop, "Olga", "/v1/set", &json!({"items": [{"path": "contact/ana/email", "value": "x@example.org"}]}));
     assert_eq!(audit(&shop, "--by Olga"), ["Olga changed Anna", "Olga renamed Anna", "Olga viewed -"]);
+
+    olga.send("POST", "/settings/language", "lang=en");
+    assert_eq!(call_as(&shop, "Olga", "/v1/reach", &json!({"address": "shop.example"})), None);
+    assert_eq!(shop.items("audit --by Olga")[0]["paths"], json!(["set_language", "set_reach"]));
 }
 
 /// Runs nginx with the `location` that the reference gives, in front of this host. Returns it with its own host.
@@ -487,7 +498,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
 
     let about_him = ["Olga downloaded Ben", "Sam opened Ben", "Sam read Ben", "computer read Ben", "till read Ben"];
     assert_eq!(audit(&shop, "--customer Ben"), about_him);
-    assert_eq!(audit(&second, "--by sam"), ["Sam opened Ben", "Sam read Ben"]);
+    assert_eq!(audit(&second, "--by sam"), ["Sam opened Ben", "Sam read Ben", "Sam refused -"]);
     // The change is the node's note of the files that she made.
     let hers =
         ["Olga changed -", "Olga downloaded Ana", "Olga downloaded Ben", "Olga downloaded Cleo", "Olga exported -"];
@@ -512,5 +523,5 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         assert!(!told.concat().contains("Olga") && !told.concat().contains("Sam"), "{told:?}");
     }
     assert_eq!(audit(&shop, &format!("--customer {his}")), ["Olga answered Ben"]);
-    assert_eq!(audit(&shop, "--by Sam"), [""; 0]);
+    assert_eq!(audit(&shop, "--by Sam"), ["Sam refused -"]);
 }

@@ -3,6 +3,8 @@
 use std::net::{TcpListener, TcpStream};
 
 use allod_harness::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
+use allod_protocol::sharing::mirror::DatabaseUrl;
+use allod_store::postgres::{Database, Secret, Target};
 use serde_json::Value;
 
 use crate::page::{Door, status};
@@ -58,6 +60,47 @@ fn page_of(node: &Node) -> String {
 fn refused_run(node: &Node, more: &[&str]) -> (i32, String) {
     let refused = Outcome::of(node.daemon_command().args(more), b"").json().unwrap_err();
     (refused.exit, refused.code)
+}
+
+#[test]
+fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
+    let database = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.first("shop");
+    let mut second = company.new_shard("second").started();
+    let (ana, _) = customer(&world, &shop);
+    let code = shop.does("code add")["id"].clone();
+    let new_file = world.place().join("new.secret");
+    std::fs::write(&new_file, [9; 32]).unwrap();
+    let replace = format!("store secret --new-file {}", new_file.display());
+    let vault = |secret_file| {
+        let target = Target::parse(&DatabaseUrl(database.url())).unwrap();
+        let secret = Secret::of(&std::fs::read(secret_file).unwrap()).unwrap();
+        let bytes = Database::open(target, secret).unwrap().vault(0).unwrap();
+        allod_crypto::Vault::read(&bytes).unwrap().unlock_open().unwrap()
+    };
+    let old_vault = vault(&company.secret_file);
+
+    shop.stop();
+    assert_eq!(shop.refused(&replace).code, "conflict", "the other shard runs");
+    second.stop();
+    assert_eq!(shop.refused(&format!("store secret --new-file {}", company.secret_file.display())).code, "usage");
+    shop.does(&replace);
+    shop.does(&replace);
+    assert_eq!(refused_run(&shop, &[]).1, "locked");
+
+    std::fs::copy(&new_file, &company.secret_file).unwrap();
+    shop.start();
+    second.start();
+    goes_on(&ana, &shop, "Nîmes");
+    assert_eq!(second.items("code")[0]["id"], code);
+    until("no bucket has its old key", 240, || {
+        std::thread::sleep(std::time::Duration::from_secs(1));
+        let new_vault = vault(&new_file);
+        let key = |vault: &allod_crypto::Vault, bucket| *vault.bucket(bucket).key().expose();
+        (0..=u8::MAX).all(|bucket| key(&new_vault, bucket) != key(&old_vault, bucket))
+    });
 }
 
 #[test]

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use allod_core::domain_file::{fetch, names_restore};
+use allod_core::domain_file::{fetch, fetch_restores};
 use allod_protocol::peer::{
     domain::{Check, Checked, Due},
     restore_key::{self, Look, Looked},
@@ -51,8 +51,8 @@ pub async fn keep_checking(api: Api) {
 }
 
 async fn look_for(api: &Api, look: Look) -> Reply<()> {
-    let is_named = names_restore(api.system().environment(), &look.domain, &look.key).await;
-    api.run(Looked { look, is_named }).await.map(drop)
+    let named = fetch_restores(api.system().environment(), &look.domain).await;
+    api.run(Looked { look, named }).await.map(drop)
 }
 
 /// Looks for the keys of restores when they are due, one at a time.

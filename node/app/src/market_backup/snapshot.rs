@@ -1,34 +1,41 @@
-//! Makes a small home's backup in memory, and tells whether a home has changed since its last one.
-
-use std::io::{self, Write};
+//! Makes a home's backup in memory, and tells whether a home has changed since its last one.
 
 use allod_core::{
     backup::{self, About, WriteError},
-    limits::BACKUP_PAGE_ROWS,
-    market::json::BACKUP_MAX_BYTES,
+    memory_store::MemoryStore,
 };
 use allod_protocol::{
+    operations::{
+        pruning,
+        revision::{self, Revision},
+    },
     peer::{case::Case, relationship::Relationship},
+    record,
     sharing::grant::Grant,
     step::{
-        command::{self, Direction, PeerState},
-        store::StoreResult,
-        table::Table,
+        command::{self, PeerState},
+        store::{Store, StoreResult, View},
         tx::Tx,
     },
 };
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::server::{Api, Reply};
+use crate::server::{Api, Reply, internal};
 
-/// Digests of what a person has done. What peers report, such as their uses, changes neither.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+/// What a backup has beside its rows and its vault: the header, the node's settings, and the seals of 4 MiB.
+const FRAMING_BYTES: usize = 16 << 10;
+
+/// A summary of a home that differs after each change that its backup should hold. Reports of uses change nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Marks {
-    /// Her records, loans and relationships.
-    present: [u8; 32],
-    /// Her revocations and removals.
-    pub(super) ended: [u8; 32],
+    /// A digest of her relationships and loans, which also a rule or another device of hers can change.
+    loans: [u8; 32],
+    edits: u64,
+    /// Her own removals and revocations. Nothing that a peer sends changes it.
+    pub(super) removals: u64,
+    /// Settings, background work, and peers' gifts and messages.
+    rest: u64,
 }
 
 impl Marks {
@@ -36,65 +43,67 @@ impl Marks {
         api.step(|tx| Ok(Self::read(tx)?)).await
     }
 
+    /// Whether she has changed her data or her loans between the two.
+    pub(super) fn differ_by_her(self, other: Self) -> bool {
+        Self { rest: other.rest, ..self } != other
+    }
+
     fn read(tx: &Tx<'_>) -> StoreResult<Self> {
-        let (mut present, mut ended, (view, vault)) = (Sha256::new(), Sha256::new(), tx.snapshot());
-        // Each removal replaces the keys of the buckets that held it.
-        for bucket in (0..=u8::MAX).map(|bucket| vault.bucket(bucket)) {
-            ended.update(bucket.generation().to_le_bytes());
-            present.update([u8::from(bucket.previous().is_some())]);
-        }
+        let mut loans = Sha256::new();
         for peer in Relationship::all(tx)?.iter().filter(|peer| peer.state != PeerState::Pending) {
-            present.update(format!("{} {} {}\n", peer.id, peer.state.as_str(), peer.petname));
-            for grant in Grant::with(tx, peer.id)?.iter().filter(|grant| grant.direction == Direction::Given) {
-                present.update(grant.id.as_bytes());
-                let taken_back = grant.selectors.iter().filter_map(|lent| lent.taken_back);
-                taken_back.for_each(|at| ended.update(at.as_millis().to_le_bytes()));
+            loans.update(format!("{} {} {}\n", peer.id, peer.state.as_str(), peer.petname));
+            for grant in Grant::with(tx, peer.id)?.iter().filter(|grant| grant.is_ours()) {
+                loans.update(grant.id.as_bytes());
+                loans.update(Vec::from_iter(grant.selectors.iter().map(|lent| u8::from(lent.taken_back.is_some()))));
             }
         }
-        // Sealed rows change with each write. Beyond the size of a backup, more of them would say nothing new.
-        let (mut after, mut size_bytes) = (None::<Vec<u8>>, 0);
-        while size_bytes <= BACKUP_MAX_BYTES {
-            let mut rows = view.scan(&[Table::RecordPacks.byte()], after.as_deref(), BACKUP_PAGE_ROWS)?;
-            for (_, sealed) in &rows {
-                present.update(sealed);
-                size_bytes += sealed.len();
-            }
-            let Some((last, _)) = rows.pop() else { break };
-            after = Some(last);
-        }
-        Ok(Self { present: present.finalize().into(), ended: ended.finalize().into() })
+
+        let Revision { removals, edits, others } = Revision::of(tx)?;
+        Ok(Self { loans: loans.finalize().into(), edits, removals, rest: others + revision::received(tx)? })
     }
 }
 
-/// A backup of this moment, unless it is larger than `max_bytes`.
-pub async fn in_memory(api: &Api, max_bytes: usize) -> Reply<Option<Vec<u8>>> {
+/// A backup within a size limit.
+pub(super) struct Snapshot {
+    pub(super) bytes: Vec<u8>,
+    /// The peers of whom it leaves out more than unaccepted gifts.
+    pub(super) shortened: Vec<String>,
+}
+
+/// A backup of this moment with all that the home has.
+pub async fn whole(api: &Api) -> Reply<Vec<u8>> {
+    let about = about(api).await?;
+    api.step(move |tx| Ok(write(tx, about, tx.snapshot().0)?)).await?.ok_or_else(|| internal("backup"))
+}
+
+/// A backup of this moment of at most `max_bytes`, or `None` if the person's own data is larger.
+pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot>> {
+    let about = about(api).await?;
+    api.step(move |tx| {
+        let vault_bytes = tx.snapshot().1.to_bytes(tx.rng).len();
+        let rows_max_bytes = max_bytes.saturating_sub(vault_bytes + FRAMING_BYTES);
+        let Some(pruned) = pruning::prune(tx, rows_max_bytes)? else { return Ok(None) };
+
+        let mut rows = MemoryStore::new();
+        rows.commit(&pruned.rows)?;
+        let records = record::counts(&Tx::new(&rows, tx.snapshot().1, tx.rng, tx.now))?.records;
+        let bytes = write(tx, About { records, ..about }, &rows)?;
+        Ok(bytes.map(|bytes| Snapshot { bytes, shortened: Vec::from_iter(pruned.peers) }))
+    })
+    .await
+}
+
+async fn about(api: &Api) -> Reply<About> {
     let counts = api.output(command::Status {}).await?;
-    let about = About { records: counts.records, peers: counts.peers_paired, ..api.host.about.clone() };
-    let write = move |tx: &mut Tx<'_>| {
-        let ((view, vault), about) = (tx.snapshot(), About { at: tx.wall(), ..about });
-        match backup::write(Capped { bytes: Vec::new(), max_bytes }, &about, view, vault, tx.rng) {
-            Ok((written, _)) => Ok(Some(written.bytes)),
-            Err(WriteError::File(_)) => Ok(None),
-            Err(WriteError::Store(fault)) => Err(fault.into()),
-        }
-    };
-    api.step(write).await
+    Ok(About { records: counts.records, peers: counts.peers_paired, ..api.host.about.clone() })
 }
 
-struct Capped {
-    bytes: Vec<u8>,
-    max_bytes: usize,
-}
-
-impl Write for Capped {
-    fn write(&mut self, more: &[u8]) -> io::Result<usize> {
-        if more.len() > self.max_bytes - self.bytes.len() {
-            return Err(io::ErrorKind::FileTooLarge.into());
-        }
-        self.bytes.write(more)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
+/// `None` if a part of the home is longer than a backup holds.
+fn write(tx: &mut Tx<'_>, about: About, rows: &dyn View) -> StoreResult<Option<Vec<u8>>> {
+    let about = About { at: tx.wall(), ..about };
+    match backup::write(Vec::new(), &about, rows, tx.snapshot().1, tx.rng) {
+        Ok((bytes, _)) => Ok(Some(bytes)),
+        Err(WriteError::Store(fault)) => Err(fault),
+        Err(WriteError::File(_)) => Ok(None),
     }
 }

@@ -82,7 +82,7 @@ pub struct Entry {
     pub(super) query: Vec<QueryField>,
     pub(super) has_body: bool,
     tag: &'static str,
-    handler: &'static str,
+    pub(super) handler: &'static str,
     /// Those of the request and of the answer.
     schemas: [Described; 2],
 }

@@ -1,21 +1,54 @@
-//! What is checked before the handler of any request that an employee's login makes.
+//! The one way by which a request of an employee's login reaches its handler.
 //!
-//! The engine checks each command of a login. These are the two things that it can't see: what a text says, and what
-//! is shown from the search index.
+//! The engine checks each command of a login. This covers what it can't see: what a text says, what is shown from the
+//! search index, a setting that it does not store, and an attempt that it refuses, since such a step writes nothing.
 
-use allod_api::{ListOfKind, Operation, ReadHistory, Route, RunQuery, Search};
+use std::sync::Arc;
+
+use allod_api::{LetOthersReach, ListOfKind, Operation, ReadHistory, Route, RunQuery, Search, SetReach};
 use allod_formats::import::paper::iban;
-use allod_protocol::sharing::{audit, staff::NameAccounts};
-use axum::http::request::Parts;
+use allod_protocol::{
+    model::refusal::Code,
+    sharing::{audit, staff::NameAccounts},
+};
+use axum::{http::request::Parts, response::Response};
 use serde_json::Value;
 
-use super::{Api, Reply, input::Whole};
+use super::{Api, ApiError, Reply, document::Entry, input::Whole, routes::Erased};
 
 /// The operations that show values of the company's records without reading a record by its path.
 const SHOW_RECORDS: [Route; 4] = [ListOfKind::ROUTE, ReadHistory::ROUTE, RunQuery::ROUTE, Search::ROUTE];
+/// The operations that change a setting outside the store.
+const CHANGE_SETTINGS: [Route; 2] = [SetReach::ROUTE, LetOthersReach::ROUTE];
+
+/// Runs the handler if the request is admitted, and audits what the engine does not.
+pub(super) async fn serve(
+    mut api: Api,
+    parts: Parts,
+    entry: Arc<Entry>,
+    handler: Erased,
+) -> Result<Response, ApiError> {
+    let route = entry.route;
+    let operation = entry.handler;
+    if let Some(actor) = &mut api.actor {
+        actor.operation = Some(operation);
+    }
+
+    let outcome = match admit(&api, route, &parts).await {
+        Ok(()) => handler(api.clone(), parts, entry).await,
+        Err(failure) => Err(failure.into()),
+    };
+
+    let was_refused = matches!(&outcome, Err(ApiError(failure)) if failure.code == Code::Forbidden);
+    let has_changed = outcome.is_ok() && CHANGE_SETTINGS.iter().any(|changes| changes.is(route.method, route.path));
+    if was_refused || has_changed {
+        api.run(audit::Attempted { operation: operation.to_owned(), was_refused }).await?;
+    }
+    outcome
+}
 
 /// Audits a request that shows records, and refuses one that names a bank account which the login may not name.
-pub async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
+async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
     if SHOW_RECORDS.iter().any(|shows| shows.is(route.method, route.path)) {
         api.run(audit::Viewed(vec![None])).await?;
     }
@@ -36,7 +69,7 @@ pub async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
 /// The IBANs in all texts of a request, such as an invoice's account, its note, or a message.
 fn accounts_in(value: &Value) -> Vec<String> {
     match value {
-        Value::String(text) => iban::find_disguised(text).into_iter().chain(iban::parse(text)).collect(),
+        Value::String(text) => iban::find_disguised(text),
         Value::Array(items) => items.iter().flat_map(accounts_in).collect(),
         Value::Object(members) => members.values().flat_map(accounts_in).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) => Vec::new(),
@@ -62,6 +95,27 @@ mod tests {
         ] {
             assert_eq!(accounts_in(&request).first().map(String::as_str), Some(ACCOUNT), "{request}");
         }
+        let split = json!({"text": "Pay to DE89 3704, then 0044 0532 and at last 0130 00"});
+        assert_eq!(accounts_in(&split), [ACCOUNT]);
+        assert_eq!(accounts_in(&json!({"text": "Pay to TR33 0006 1005 1978 6457 8413 26"})).len(), 1);
         assert_eq!(accounts_in(&json!({"text": "Order DE89 is ready, 12 bottles", "total": 86.4})), [""; 0]);
+    }
+
+    #[test]
+    fn a_french_rib_is_found_as_its_iban() {
+        for text in [
+            "RIB : 20041 01005 0500013M026 06",
+            "banque 20041, guichet 01005, compte n° 0500013M026, clé 06. Total 12 euros",
+            "Le 12, 2004-1010-0505-0001-3M02-606",
+            "FR14 2004 1010 0505 0001 3M02 606",
+        ] {
+            assert_eq!(accounts_in(&json!(text)), ["FR1420041010050500013M02606"], "{text}");
+        }
+        for text in ["RIB : 20041 01005 0500013M026 07", "Appelez le 04 72 00 00 00 ou le 06 12 34 56 78, colis 6A123"]
+        {
+            assert_eq!(accounts_in(&json!(text)), [""; 0], "{text}");
+        }
+        // Monaco's IBANs hold a RIB too, and a company there must be able to name its own.
+        assert_eq!(accounts_in(&json!("MC58 1122 2000 0101 2345 6789 030")), ["MC5811222000010123456789030"]);
     }
 }

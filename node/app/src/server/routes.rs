@@ -69,7 +69,7 @@ impl Routes {
         let serve = move |api: Api, request: axum::extract::Request| async move {
             let (parts, _) = request.into_parts();
             if api.login().is_some() {
-                super::logins::admit(&api, route, &parts).await?;
+                return super::logins::serve(api, parts, entry, handler).await;
             }
             handler(api, parts, entry).await
         };
@@ -85,7 +85,8 @@ impl<const N: usize> From<[Self; N]> for Routes {
 }
 
 /// The one type of all handlers, because axum compiles a tower of services for each type.
-type Erased = Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync>;
+pub(super) type Erased =
+    Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync>;
 
 #[diagnostic::on_unimplemented(
     message = "this function is not a handler",

@@ -1,6 +1,6 @@
 //! The `access` command, which shows who holds or may remember a field, or all grants to and from one peer.
 
-use allod_api::{CopyAccess, GrantJson, OptionalWord, ReadFields, ShowAccess, ShowPeer, ShowStatus};
+use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
 use allod_formats::time_text::now;
 use allod_protocol::step::command::{GrantState, Purge, Unconfirmed};
 use clap::Args;
@@ -36,12 +36,14 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let reads_on =
         |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
     if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
-        let older_than = session.call(ShowStatus::new()).await?.older_than;
-        if older_than.is_empty() {
+        let mut peers = session.call(ListPeers::new()).await?.items;
+        peers.retain(|peer| peer.may_hold_unlisted);
+        if peers.is_empty() {
             say(msg!("no-access", thing = name_thing(path)))?;
         }
-        for peer in &older_than {
-            say_with_try(msg!("doubt-we-are-older", peer))?;
+        for peer in &peers {
+            let id = if peer.knows_newer { "doubt-we-are-older" } else { "loans-unlisted" };
+            say_with_try(msg!(id, peer = &peer.peer))?;
         }
     }
     for grant in &all {
@@ -95,7 +97,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
         print(&shown::about(&peer))?;
         shown::say_unrecognised(&peer)?;
-        shown::say_untold(&peer.peer, peer.untold.as_ref())?;
+        shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     }
     session.list(ShowAccess::new().peer(args.target), &args.page).show("no-grants", row).await
 }

@@ -38,6 +38,7 @@ pub struct RevokeArgs {
 
 pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     let target = args.target;
+    let is_partial = target.starts_with(GRANT_PREFIX) || !args.selectors.is_empty();
     // A petname contains no slash, and every path does.
     if target.contains('/') {
         return Err(CliError::usage(msg!("cli-revoke-needs-peer", path = target)));
@@ -52,6 +53,9 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         if args.selectors.is_empty() && !consent.yes {
             // What the peer lends us is not ours to take back.
             match preview_grants(session, consent, &target, |grant| !grant.is_held()).await {
+                Ok(false) if session.call(ShowPeer::new(&target)).await.is_ok_and(|peer| peer.may_hold_unlisted) => {
+                    consent.confirm(msg!("revoke-everything-ask", peer = &target)).await?;
+                }
                 Ok(false) => {}
                 Ok(true) => consent.confirm(msg!("revoke-ask", peer = &target)).await?,
                 // Taking back needs no passphrase, but the list of what is lent does.
@@ -64,6 +68,12 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
     };
     say_revoked(&answer)?;
+    if is_partial && let Some(told) = answer.told.first() {
+        // A locked home may refuse to show the peer.
+        if session.call(ShowPeer::new(&told.peer)).await.is_ok_and(|peer| peer.may_hold_unlisted) {
+            say_with_try(msg!("loans-unlisted", peer = &told.peer))?;
+        }
+    }
     let taken = answer.revoked.iter().flat_map(|one| &one.selectors).map(String::as_str).collect_vec();
     crate::devices::say_also_lent(session, &taken).await
 }
@@ -71,6 +81,12 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
 fn say_revoked(answer: &RevokedJson) -> Done {
     let peer = answer.told.first().map_or("", |told| &told.peer);
     let revoked = &answer.revoked;
+    if revoked.is_empty() {
+        say(msg!("revoke-everything", peer))?;
+        super::say_heard(&answer.told, None)?;
+        return say(msg!("revoke-limits", peer));
+    }
+
     let mut said = HashSet::new();
     for one in revoked {
         // Selectors that another grant still lends are reported below.

@@ -4,6 +4,7 @@ use allod_api::{
     CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, PeerJson, ProblemJson, ShowPeer, UntoldJson,
 };
 use allod_formats::time_text;
+use allod_messages::delivery::Progress;
 use allod_messages::plain;
 use allod_protocol::{model::refusal::Refusal, peer::petname::unadorned, step::command::PeerState};
 
@@ -108,13 +109,22 @@ pub fn last_problem(problem: Option<&ProblemJson>) -> String {
 }
 
 /// Prints what a peer has not heard, and what to do about it.
-pub fn say_untold(peer: &str, untold: Option<&UntoldJson>) -> Done {
+pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJson>) -> Done {
     let Some(untold) = untold else { return Ok(()) };
+    let progress = Progress::of_untold(untold);
+    let progress = view.map_or(progress, |view| progress.with(view));
+    let status = if progress.is_unreached() {
+        msg!("peer-untold-away", since = untold.since)
+    } else {
+        progress.of_end(peer, view.map_or(&[], |view| view.markets.as_slice()))
+    };
+
+    let things = if untold.everything { translate("revoke-anything") } else { name_things(&untold.selectors) };
     say_with_try(msg!(
         "peer-untold",
         peer,
-        things = name_things(&untold.selectors),
-        since = untold.since,
+        things,
+        status = translate(status),
         reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
         until = local_time(&untold.readable_until)
     ))

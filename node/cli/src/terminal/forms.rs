@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use allod_api::{FieldJson, MaybeTime, Text, ToldJson, Word, value_text};
+use allod_api::{FieldJson, MaybeTime, Text, ToldJson, value_text};
 use allod_formats::time_text;
+use allod_messages::delivery::{GROUPED, Progress};
 use allod_messages::{Lang, Message, answers, plain};
 use allod_protocol::{
     model::{
@@ -17,7 +18,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::petname::EVERYBODY,
-    step::command::{Delivery, Mode},
+    step::command::Mode,
 };
 use itertools::Itertools;
 use jiff::tz::TimeZone;
@@ -42,10 +43,6 @@ pub fn safe_text(value: &impl Text) -> String {
 pub fn safe_list(list: &[String]) -> String {
     list.iter().map(safe_text).join(", ")
 }
-
-/// The messages for changes that are withheld from a peer until the person acts.
-const WITHHELD: [&str; 6] =
-    ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked", "told-unrecognised"];
 
 /// The short form of an id, as people see it.
 pub fn short_form(id: &(impl Text + ?Sized)) -> String {
@@ -146,19 +143,15 @@ fn own_field(selector: &str) -> Option<String> {
 /// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer from which
 /// it is withheld gets its own message with advice.
 pub fn say_told(told: &[ToldJson]) -> Done {
-    let message = |told: &ToldJson| match told.state.known() {
-        Some(Delivery::Delivered) => "told-delivered".to_owned(),
-        Some(Delivery::Kept) => "markets-told-kept".to_owned(),
-        _ => format!("told-{}", told.because.as_ref().map_or("offline", Word::as_str).replace('_', "-")),
-    };
-    for id in ["told-delivered", "markets-told-kept", "told-unanswered", "told-offline"] {
+    let message = |told: &ToldJson| Progress::of_reply(told).id();
+    for id in GROUPED {
         let peers = told.iter().filter(|told| message(told) == id).map(|told| &*told.peer).collect_vec();
         if !peers.is_empty() {
             say(msg!(id, peers = peers.join(", "), count = peers.len()))?;
         }
     }
-    for told in told.iter().filter(|told| WITHHELD.contains(&&*message(told))) {
-        say_with_try(msg!(message(told), peer = &told.peer))?;
+    for told in told.iter().filter(|told| !GROUPED.contains(&message(told))) {
+        say_with_try(Progress::of_reply(told).of_change(&told.peer))?;
     }
     Ok(())
 }

@@ -96,7 +96,7 @@ mod tests {
     fn the_keys_in_help_come_from_the_type() {
         assert_eq!(
             Notes::items::<ToldJson>().or::<DoneJson>("--undo").json_keys(),
-            r#"{"items":[{"because"?,"peer","state":"delivered"|"queued"|"kept"}],"next"?}; --undo {"done"}"#
+            r#"{"items":[{"because"?,"peer","state":"queued"|"kept"|"delivered"}],"next"?}; --undo {"done"}"#
         );
     }
 }

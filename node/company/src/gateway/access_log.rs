@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_api::Route;
-use allod_core::{log_limiter::LogLimiter, system::locked};
+use allod_core::{log_limiter::LogLimiter, open_metrics::Metrics, system::locked};
 use allod_protocol::sharing::api_keys::KeyId;
 use axum::{
     http::{HeaderValue, Method, Request},
@@ -18,8 +18,6 @@ use axum::{
 use data_encoding::HEXLOWER;
 use prometheus_client::metrics::{counter::Counter, family::Family, histogram::Histogram};
 use rand_core::Rng;
-
-use super::open_metrics::Metrics;
 
 pub const REQUEST_ID: &str = "X-Request-Id";
 /// The method and the route of a call that fits no operation.

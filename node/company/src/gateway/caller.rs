@@ -27,7 +27,7 @@ pub struct Caller {
 impl Caller {
     /// The key as the audit names it.
     pub fn actor(&self) -> Actor {
-        Actor { kind: ActorKind::Key, id: self.key.id.into(), name: self.key.name.clone() }
+        Actor { kind: ActorKind::Key, id: self.key.id.into(), name: self.key.name.clone(), operation: None }
     }
 
     /// The system that the key belongs to.

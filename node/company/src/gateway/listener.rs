@@ -18,6 +18,8 @@ use tokio::{
     sync::watch,
 };
 
+use crate::checks::GatewayCertificate;
+
 /// The orders to reload, which every port of a node follows.
 #[derive(Default)]
 pub struct Reloads(watch::Sender<()>);
@@ -99,6 +101,13 @@ impl Listener {
     #[must_use]
     pub fn certificate(&self) -> Option<[u8; 32]> {
         self.tls.as_deref().map(Certificate::hash)
+    }
+
+    /// Has the company's checks look at its certificate.
+    pub(crate) fn show_certificate(&self, api: &Api) {
+        if let Some(certificate) = &self.tls {
+            api.kept::<GatewayCertificate>().0.get_or_init(|| Arc::clone(certificate));
+        }
     }
 
     /// Follows the node's [`Reloads`], and calls `then` with the hash of the certificate in use after each. `name` is

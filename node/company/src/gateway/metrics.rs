@@ -11,11 +11,15 @@ use std::{
 
 use allod_api::GatewayMetrics;
 use allod_app::server::{Api, Reply};
-use allod_core::{failure::NodeRefusal, system::locked};
+use allod_core::{
+    failure::NodeRefusal,
+    open_metrics::{CONTENT_TYPE, Metrics},
+    system::locked,
+};
 use allod_daemon::HasNode;
 use allod_protocol::{
     exchanges::rights::{Request, Right},
-    model::time::Timestamp,
+    model::{refusal::Fact, time::Timestamp},
     peer::case::Case,
     sharing::systems::{ListSystems, MIRROR, WaitingPurges},
     step::{
@@ -31,11 +35,8 @@ use strum::IntoEnumIterator;
 use tokio::sync::Mutex;
 
 use crate::{
-    gateway::{
-        access_log::Counts,
-        open_metrics::{CONTENT_TYPE, Metrics},
-        webhook::Attempts,
-    },
+    checks,
+    gateway::{access_log::Counts, webhook::Attempts},
     mirror,
 };
 
@@ -174,5 +175,13 @@ async fn count(api: &Api) -> Reply<Metrics> {
     all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();
     all.gauge("rights_overdue", "Requests whose deadline has passed", overdue as u64);
+
+    let found = checks::examine(api).await?;
+    let failing = checks::NAMES.map(|name| (name, found.iter().any(|check| check.name == name && !check.ok).into()));
+    all.gauges("check_failing", "1 if this check of doctor and Today fails", "check", &failing);
+    let of_backup = found.iter().filter(|check| check.name == "backup");
+    if let Some((_, Fact::Time(at))) = of_backup.flat_map(|check| &check.facts).find(|(name, _)| *name == "at") {
+        all.gauge("backup_age_seconds", "The age of the last backup", age_s(Some(*at)));
+    }
     Ok(all)
 }

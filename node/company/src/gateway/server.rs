@@ -56,6 +56,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     // The company's other nodes trust only the certificate that was announced.
     let (shards, url) = (api.shards().cloned(), listener.announced());
     let announce = move |hash| shards.iter().for_each(|shards| shards.announce(url.clone(), Some(hash)));
+    listener.show_certificate(&api);
     let reloading = tokio::spawn(listener.keep_reloading(&api, "gateway", announce));
     let counting = api.shards().map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
     let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept(), api.kept()));

@@ -24,6 +24,7 @@ const OPEN: &[&str] = &[
     "audit",
     "breaches",
     "changes",
+    "checks",
     "companies",
     "customer-list",
     "customers",

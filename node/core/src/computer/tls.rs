@@ -5,7 +5,11 @@
 use std::{
     io,
     path::{Path, PathBuf},
-    sync::{Arc, Mutex},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::Duration,
 };
 
 use allod_crypto::sha256;
@@ -34,6 +38,7 @@ pub struct Certificate {
     chain_file: PathBuf,
     key_file: PathBuf,
     in_use: Mutex<Loaded>,
+    is_renewal_refused: AtomicBool,
 }
 
 #[derive(Debug)]
@@ -49,7 +54,7 @@ impl Certificate {
     /// If a file can't be read or lacks its part, or if the key is not the certificate's.
     pub fn load(chain_file: PathBuf, key_file: PathBuf) -> Result<Arc<Self>, NodeRefusal> {
         let in_use = Mutex::new(Loaded::from_files(&chain_file, &key_file)?);
-        Ok(Arc::new(Self { chain_file, key_file, in_use }))
+        Ok(Arc::new(Self { chain_file, key_file, in_use, is_renewal_refused: AtomicBool::new(false) }))
     }
 
     /// Reads the files again, and logs the outcome under the name of the port. Unusable files change nothing.
@@ -57,9 +62,10 @@ impl Certificate {
         let this = Arc::clone(self);
         let read = tokio::task::spawn_blocking(move || Loaded::from_files(&this.chain_file, &this.key_file));
         let why = match read.await {
-            Ok(Ok(new)) if new.has_expired() => "it has expired",
+            Ok(Ok(new)) if new.expires_within(Duration::ZERO) => "it has expired",
             Ok(Ok(new)) => {
                 *locked(&self.in_use) = new;
+                self.is_renewal_refused.store(false, Ordering::Relaxed);
                 tracing::info!(port, "the certificate was reloaded");
                 return;
             }
@@ -70,7 +76,20 @@ impl Certificate {
             },
             Ok(Err(_)) | Err(_) => "its file or its key's file can't be read",
         };
+        self.is_renewal_refused.store(true, Ordering::Relaxed);
         tracing::error!(port, why, "the new certificate is refused, and the old one stays in use");
+    }
+
+    /// Whether the last reload found unusable files.
+    #[must_use]
+    pub fn is_renewal_refused(&self) -> bool {
+        self.is_renewal_refused.load(Ordering::Relaxed)
+    }
+
+    /// Whether the certificate in use has expired, or will within this time.
+    #[must_use]
+    pub fn expires_within(&self, time: Duration) -> bool {
+        locked(&self.in_use).expires_within(time)
     }
 
     /// The SHA-256 of the certificate in use.
@@ -110,10 +129,10 @@ impl Loaded {
     }
 
     /// A verifier looks at the dates before it looks for the issuer, so it needs no roots for this.
-    fn has_expired(&self) -> bool {
-        let verified = ParsedCertificate::try_from(&self.own).and_then(|own| {
-            verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], UnixTime::now(), &[])
-        });
+    fn expires_within(&self, time: Duration) -> bool {
+        let then = UnixTime::since_unix_epoch(Duration::from_secs(UnixTime::now().as_secs()) + time);
+        let verified = ParsedCertificate::try_from(&self.own)
+            .and_then(|own| verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], then, &[]));
         matches!(
             verified,
             Err(rustls::Error::InvalidCertificate(CertificateError::Expired | CertificateError::ExpiredContext { .. }))

@@ -12,7 +12,8 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use tokio::sync::Semaphore;
 
 use super::json::{
-    About, Backup, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
+    About, Backup, BackupVersion, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused,
+    StoredVersion, WAIT_MAX_S, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -164,7 +165,7 @@ impl Client {
     }
 
     /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping the future
-    /// ends the wait at the market too.
+    /// ends the wait at the market too. A crowded market answers at once, so a caller must pace its reads.
     pub async fn read(&self, boxes: &[(BoxSecret, Option<String>)], wait: Duration) -> Result<Mail, MarketError> {
         let one = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
             secret: HEXLOWER.encode(secret.expose()),
@@ -175,9 +176,28 @@ impl Client {
         self.call(Method::POST, "read".to_owned(), None, body, read.wait_s).await
     }
 
-    /// Stores a backup in place of the one that this secret had.
-    pub async fn put_backup(&self, secret: &BoxSecret, backup: Vec<u8>) -> Result<(), MarketError> {
-        self.call::<IgnoredAny>(Method::PUT, backup_path(secret), Some(secret), backup, 0).await.map(drop)
+    /// The version of the backup that this secret has. A market of an earlier program knows none.
+    pub async fn backup_version(&self, secret: &BoxSecret) -> Result<BackupVersion, MarketError> {
+        match self.call(Method::GET, backup_path(secret) + "/version", Some(secret), Vec::new(), 0).await {
+            Ok(StoredVersion { version }) => BackupVersion::parse(&version).ok_or(MarketError::NotAMarket),
+            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(BackupVersion::NONE),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Stores a backup as `version`, in place of the `expected` one.
+    ///
+    /// # Errors
+    /// [`ProblemCode::Over`] if the market has another version.
+    pub async fn put_backup(
+        &self,
+        secret: &BoxSecret,
+        expected: BackupVersion,
+        version: BackupVersion,
+        backup: Vec<u8>,
+    ) -> Result<(), MarketError> {
+        let path = format!("{}?expected={expected}&version={version}", backup_path(secret));
+        self.call::<IgnoredAny>(Method::PUT, path, Some(secret), backup, 0).await.map(drop)
     }
 
     /// Fetches a backup, if there is one.
@@ -189,9 +209,13 @@ impl Client {
         }
     }
 
-    /// Deletes a backup. One that is not there counts as deleted.
-    pub async fn delete_backup(&self, secret: &BoxSecret) -> Result<(), MarketError> {
-        self.call::<IgnoredAny>(Method::DELETE, backup_path(secret), Some(secret), Vec::new(), 0).await.map(drop)
+    /// Deletes the `expected` backup. One that is not there counts as deleted.
+    ///
+    /// # Errors
+    /// [`ProblemCode::Over`] if the market has another version.
+    pub async fn delete_backup(&self, secret: &BoxSecret, expected: BackupVersion) -> Result<(), MarketError> {
+        let path = format!("{}?expected={expected}", backup_path(secret));
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0).await.map(drop)
     }
 
     /// Reads one page of a board.

@@ -17,6 +17,8 @@ pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
 /// The largest backup that a market keeps, and the name of that limit. A market that does not list it keeps none.
 pub const BACKUP_MAX_BYTES: usize = 4 << 20;
 pub const BACKUP_LIMIT: &str = "backup_bytes";
+/// The limits at which a market refuses a backup that has grown, and would take a smaller one.
+pub const BACKUP_ROOM_LIMITS: [&str; 2] = ["backups_size_bytes", "backup_growth_a_day"];
 
 /// The longest cursor that a client sends back.
 pub const CURSOR_MAX_BYTES: usize = 128;
@@ -67,6 +69,32 @@ pub struct Opened {
 #[derive(Serialize, Deserialize)]
 pub struct Backup {
     pub body: String,
+}
+
+/// What its writer calls one upload of a backup. A market only compares it. It is written as 32 hexadecimal digits.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct BackupVersion(pub u128);
+
+impl BackupVersion {
+    /// There is no backup, or one that an earlier program stored.
+    pub const NONE: Self = Self(0);
+
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        from_hex(text).map(|bytes| Self(u128::from_be_bytes(bytes)))
+    }
+}
+
+impl std::fmt::Display for BackupVersion {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{:032x}", self.0)
+    }
+}
+
+/// The answer to `GET /v1/boxes/NAME/backup/version`.
+#[derive(Serialize, Deserialize)]
+pub struct StoredVersion {
+    pub version: String,
 }
 
 /// The answer to a post.
@@ -164,7 +192,7 @@ pub enum ProblemCode {
     Banned,
     /// 404: no such box or route, or a board that this market does not carry.
     NotFound,
-    /// 409: the wish is closed, or the offer was replaced or withdrawn.
+    /// 409: the wish is closed, or the offer was replaced or withdrawn, or the backup has another version.
     Over,
     /// 413.
     TooLarge,

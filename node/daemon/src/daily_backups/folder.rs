@@ -9,8 +9,9 @@ use std::{
     time::Duration,
 };
 
+use allod_core::disk_space::Space;
 use allod_formats::time_text::{from_jiff, to_jiff};
-use allod_home::{backup::BackupFile, disk_space::Space};
+use allod_home::backup::BackupFile;
 use allod_protocol::model::time::Timestamp;
 use serde::{Deserialize, Serialize};
 

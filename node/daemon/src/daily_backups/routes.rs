@@ -4,7 +4,7 @@ use std::path::Path;
 
 use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, MarketBackupJson,
-    ScheduleBackups, ShowBackups, ShowMarketBackup, StopBackups, Time,
+    MarketBackupState, ScheduleBackups, ShowBackups, ShowMarketBackup, StopBackups, Time,
 };
 use allod_app::{
     market_backup::market_backup,
@@ -67,8 +67,10 @@ pub async fn examine(api: &Api) -> Option<Check> {
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         return Some(Check::bad("backup", "node-backup-folder").text("folder", folder).text("why", why));
     }
-    if let Some(MarketBackupJson { market: Some(market), .. }) = shown.market.filter(MarketBackupJson::is_kept_up) {
-        return Some(Check::ok("backup", "doctor-backup-market").text("market", market));
+    if let Some(kept) = shown.market.filter(MarketBackupJson::is_kept_up) {
+        let id =
+            if kept.state == MarketBackupState::Current { "doctor-backup-market" } else { "doctor-backup-pending" };
+        return Some(Check::ok("backup", id).text("market", kept.market.unwrap_or_default()));
     }
     let settings = api.home().join(allod_home::config::FILE).metadata().and_then(|file| file.modified());
     let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));

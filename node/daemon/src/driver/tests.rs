@@ -12,8 +12,7 @@ use std::{
     },
 };
 
-use allod_core::{limits::BATCH_MAX_BYTES, market::clients::Clients};
-use allod_home::disk_space::Space;
+use allod_core::{disk_space::Space, limits::BATCH_MAX_BYTES, market::clients::Clients};
 use allod_network::{Exchange, Link, NetworkCommand, OutboundId};
 use allod_platform::rng;
 use allod_protocol::{

@@ -32,7 +32,11 @@ impl fmt::Display for Event<'_> {
             Event::VaultReplaced => f.write_str("vault replaced"),
             Event::CalledAtBox { link, .. } => write!(f, "link {link} is up through a box"),
             Event::Stored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
-            Event::Collected { post, .. } => write!(f, "collected {} bytes", post.len()),
+            Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
+                write!(f, "collected {} bytes", post.len())
+            }
+            Event::BoxOpened { .. } => f.write_str("box opened"),
+            Event::BoxMissing { .. } => f.write_str("box missing"),
             Event::Closing => f.write_str("closing"),
         }
     }

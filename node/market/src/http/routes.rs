@@ -1,9 +1,14 @@
 //! The routes of a market (`docs/PROTOCOL.md` §25).
 
-use std::{collections::HashSet, sync::Arc, time::Duration};
+use std::{
+    collections::HashSet,
+    sync::{Arc, atomic::Ordering},
+    time::Duration,
+};
 
 use allod_core::market::json::{
-    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, Mail, Opened, Posted, Read, WAIT_MAX_S, from_hex,
+    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Mail, Opened, Posted, Read, StoredVersion, WAIT_MAX_S,
+    from_hex,
 };
 use allod_protocol::{
     model::{
@@ -23,7 +28,7 @@ use super::{Held, Server};
 use crate::{
     limits::READ_MAX_BYTES,
     notice::{self, Entry},
-    quota::Address,
+    quota::{Address, Share},
     refusal::{Answer, Refusal},
     store::Ledger,
 };
@@ -31,7 +36,8 @@ use crate::{
 const NO_ROUTE: Refusal = Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
 
 impl Server {
-    pub(super) async fn route(&self, request: Request<Incoming>, from: Address) -> Answer<Held> {
+    /// `share` is the request's part of those that are answered at once.
+    pub(super) async fn route(&self, request: Request<Incoming>, from: Address, share: Share) -> Answer<Held> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
         let (store, owned) = (&self.context.store, owned(&head.headers));
@@ -40,7 +46,12 @@ impl Server {
             (&Method::OPTIONS, _) => Ok(Held::default()),
             (&Method::GET, ("market", "")) => self.json(&self.about, from),
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
-                self.backup(method, own(name)?, body, from).await
+                self.backup(method, own(name)?, head.uri.query().unwrap_or_default(), body, from).await
+            }
+            (&Method::GET, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup/version") => {
+                let name = own(name)?;
+                let version = self.look(from, move |ledger| ledger.backup_version(name)).await?;
+                self.json(&StoredVersion { version: version.to_string() }, from)
             }
             (&Method::PUT, ("boxes", name)) => {
                 let name = own(name)?;
@@ -60,20 +71,20 @@ impl Server {
                 self.pin(self.carried(board)?, body.bytes, owned, from).await
             }
             (&Method::GET, ("boards", board)) => {
-                let mut query = head.uri.query().unwrap_or_default().split('&');
-                let after = query.find_map(|pair| pair.strip_prefix("after=")).unwrap_or_default().to_owned();
+                let after = parameter(head.uri.query().unwrap_or_default(), "after").unwrap_or_default().to_owned();
                 let (board, bodies) = (self.carried(board)?, self.bodies.clone());
                 self.look(from, move |ledger| Held::json(&ledger.board(&board, &after, from)?, &bodies, from)).await
             }
             (&Method::POST, ("read", "")) => {
                 let (boxes, wait) = parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
-                self.read(boxes, wait, from).await
+                self.read(boxes, wait, from, share).await
             }
             _ => Err(NO_ROUTE),
         }
     }
 
-    async fn backup(&self, method: &Method, name: BoxName, body: Incoming, from: Address) -> Answer<Held> {
+    async fn backup(&self, method: &Method, name: BoxName, query: &str, body: Incoming, from: Address) -> Answer<Held> {
+        let expected = version_in(query, "expected")?;
         let (store, bodies) = (&self.context.store, self.backup_bodies.clone());
         match *method {
             Method::GET => {
@@ -83,10 +94,11 @@ impl Server {
                 return self.look(from, answer).await;
             }
             Method::PUT => {
+                let version = version_in(query, "version")?;
                 let body = Self::receive_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
-                store.change(move |ledger| ledger.put_backup(name, from, body.as_ref())).await?;
+                store.change(move |ledger| ledger.put_backup(name, from, expected, version, body.as_ref())).await?;
             }
-            Method::DELETE => store.change(move |ledger| ledger.delete_backup(name)).await?,
+            Method::DELETE => store.change(move |ledger| ledger.delete_backup(name, expected)).await?,
             _ => return Err(NO_ROUTE),
         }
         self.json(&json!({}), from)
@@ -136,7 +148,7 @@ impl Server {
         let work = Arc::new(work);
         let again = Arc::clone(&work);
         match self.context.store.change(move |ledger| work(ledger)).await {
-            Err(Refusal::Unproven(claim)) => match self.context.prove(&self.proofs, &claim, from)?.await {
+            Err(Refusal::Unproven(claim)) => match self.context.prove(&self.proofs, &claim, from.site())?.await {
                 Found::Named => self.context.store.change(move |ledger| again(ledger)).await,
                 _ => Err(Refusal::Unproven(claim)),
             },
@@ -144,10 +156,24 @@ impl Server {
         }
     }
 
-    async fn read(&self, boxes: Arc<[(BoxName, String)]>, wait: Duration, from: Address) -> Answer<Held> {
-        let (until, _watched) = (Instant::now() + wait, self.watched.take(Some(from), boxes.len())?);
-        // The watching begins before the first look, so that no post falls between them.
-        let watch = self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect());
+    /// Reads boxes. A read that may wait gives back its `request` share, so waiting ones crowd out no other request.
+    /// One that finds no room to wait is answered at once.
+    async fn read(
+        &self,
+        boxes: Arc<[(BoxName, String)]>,
+        wait: Duration,
+        from: Address,
+        request: Share,
+    ) -> Answer<Held> {
+        let until = Instant::now() + wait;
+        let room = if wait.is_zero() { None } else { self.room_to_wait(boxes.len(), from) };
+        let mut watch = None;
+        if room.is_some() {
+            drop(request);
+            // The watching begins before the first look, so that no post falls between them.
+            watch = Some(self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect()));
+        }
+
         loop {
             let (asked, bodies) = (Arc::clone(&boxes), self.bodies.clone());
             let look = self.look(from, move |ledger| {
@@ -155,10 +181,19 @@ impl Server {
                 Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
             });
             let (is_empty, answer) = look.await?;
-            if !is_empty || wait.is_zero() || timeout_at(until, watch.woken.notified()).await.is_err() {
+            let Some(watch) = &watch else { return Ok(answer) };
+            if !is_empty || timeout_at(until, watch.woken.notified()).await.is_err() {
                 return Ok(answer);
             }
         }
+    }
+
+    fn room_to_wait(&self, boxes: usize, from: Address) -> Option<[Share; 2]> {
+        let (Ok(read), Ok(watched)) = (self.waiting.take(Some(from), 1), self.watched.take(Some(from), boxes)) else {
+            self.counters.waits_cut_short.fetch_add(1, Ordering::Relaxed);
+            return None;
+        };
+        Some([read, watched])
     }
 
     /// Reads in an address's turn. The turn goes with the work, so that hanging up does not end it early.
@@ -199,6 +234,16 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
         }
     }
     Ok((boxes.into(), Duration::from_secs(read.wait_s.min(WAIT_MAX_S))))
+}
+
+fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
+    query.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
+}
+
+/// An earlier program names no version.
+fn version_in(query: &str, name: &str) -> Answer<BackupVersion> {
+    let Some(text) = parameter(query, name) else { return Ok(BackupVersion::NONE) };
+    BackupVersion::parse(text).ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
 }
 
 /// The box whose secret the request bears.

@@ -31,7 +31,7 @@ impl Ledger {
     pub(crate) fn post_offer(&mut self, entry: &Entry, body: &[u8], from: Address) -> Answer<()> {
         let notice = self.sign(entry.board.to_string(), Content::Post(body.to_vec()));
         if self.take(&notice, entry, None)? {
-            self.daily.charge_bytes(from, weight(body), self.now())?;
+            self.daily.bytes.charge(from, weight(body), self.now())?;
         }
         Ok(())
     }

@@ -15,7 +15,7 @@ use super::ledger::{Ledger, millis, registered};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH,
-        RESERVED_SLOTS, SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES, weight,
+        SHORT_FRAME_BYTES, SLOTS_A_BOX, weight,
     },
     notice::claim,
     quota::Address,
@@ -29,7 +29,7 @@ pub(super) const CLOSING: i64 = i64::MAX;
 
 const QUOTE: i64 = 0;
 const CHOICE: i64 = 1;
-const KEPT: i64 = 2;
+pub(super) const KEPT: i64 = 2;
 
 impl Ledger {
     /// Opens a box or renews it. Returns whether it is new.
@@ -70,14 +70,14 @@ impl Ledger {
         let (now, follows) = (self.now(), self.last_seq()?);
         let is_pairing = matches!(part, Some(Part::PairRequest(_)));
         if body.len() < SHORT_FRAME_BYTES || is_pairing {
-            self.daily.short_frames_this_minute.charge((from, to), 1, now)?;
-            self.daily.short_frames.charge((from, to), 1, now)?;
+            self.daily.short_frames_this_minute.charge_for(from, to, 1, now)?;
+            self.daily.short_frames.charge_for(from, to, 1, now)?;
         }
         if is_pairing {
-            self.daily.pairing_frames.charge((from, to), 1, now)?;
+            self.daily.pairing_frames.charge_for(from, to, 1, now)?;
         }
         self.daily.frame_bytes.charge(from, body.len() as u64, now)?;
-        self.daily.charge_bytes(from, body.len() as u64, now)?;
+        self.daily.bytes.charge(from, body.len() as u64, now)?;
         self.frames.add(to, from, id, body, follows, now)?;
         self.watchers.wake(to);
         Ok(())
@@ -108,23 +108,34 @@ impl Ledger {
         }
         self.run("DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?", params![to.0, kind, slot])?;
         let weight = weight(body) as i64;
-        let weight = match (self.check_room_in(to, kind, weight), held) {
+        let opens_slot = kind == KEPT && held.is_none();
+        if opens_slot {
+            self.daily.slots.check_for(from, to, 1, now)?;
+        }
+        let room = if opens_slot && weight <= KEPT_GRACE_BYTES as i64 {
+            self.make_slot(to, from)
+        } else {
+            self.check_room_in(to, kind, weight)
+        };
+        let weight = match (room, held) {
             (Ok(()), _) => weight,
             // A replacement may be a taking back. It keeps the weight that had room, so it can't grow step by step.
             (Err(Refusal::Limit(_)), Some((.., had))) if weight <= had + KEPT_GRACE_BYTES as i64 => had,
-            (Err(Refusal::Limit(_)), None)
-                if kind == KEPT && weight <= KEPT_GRACE_BYTES as i64 && self.has_reserved_slot(to)? =>
-            {
-                WEIGHT_MIN_BYTES as i64
-            }
             (Err(refusal), _) => return Err(refusal),
         };
         if let Post::Quote(quote) = post {
             self.check_quote(to, quote)?;
         }
         self.charge(from, kind, body)?;
-        let row = params![self.next_seq()?, to.0, id, kind, slot, domain, weight, millis(until), body];
+        let seq = self.next_seq()?;
+        let row = params![seq, to.0, id, kind, slot, domain, weight, millis(until), body];
         self.run("INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", row)?;
+        if kind == KEPT {
+            self.note_sender(to, seq, from)?;
+        }
+        if opens_slot {
+            self.daily.slots.add_for(from, to, 1, now);
+        }
         self.watchers.wake(to);
         Ok(())
     }
@@ -140,6 +151,7 @@ impl Ledger {
             if self.touch(*name)? {
                 let cursor = self.positions(after)?.unwrap_or([0, 0]);
                 self.frames.acknowledge(*name, cursor[1]);
+                self.slots.note_read(*name, cursor[0]);
                 waiting.push((self.unread_weight(*name, cursor[0])?, *name, cursor));
             } else {
                 mail.missing.push(HEXLOWER.encode(&name.0));
@@ -202,11 +214,6 @@ impl Ledger {
         self.value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?.map(drop).ok_or(NO_BOX)
     }
 
-    fn has_reserved_slot(&self, name: BoxName) -> Answer<bool> {
-        let kept = "SELECT count(*) FROM messages WHERE box = ? AND kind = ? AND until > ?";
-        Ok(self.number(kept, params![name.0, KEPT, millis(self.now())])? < RESERVED_SLOTS)
-    }
-
     /// The answer is the same whether the wish is open or closed.
     fn check_not_of_a_wish(&self, name: BoxName) -> Answer<()> {
         let is_free = self.number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
@@ -215,13 +222,15 @@ impl Ledger {
 
     fn check_room_in(&self, name: BoxName, kind: i64, weight: i64) -> Answer<()> {
         self.check_room()?;
-        let others = "SELECT count(*), ifnull(sum(weight), 0) FROM messages WHERE box = ? AND kind = ? AND until > ?";
+        let exempt_bytes = if kind == KEPT { KEPT_GRACE_BYTES as i64 } else { 0 };
+        let others = "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
+            WHERE box = ? AND kind = ? AND until > ?";
         let (count, held): (i64, i64) =
-            self.rows(others, params![name.0, kind, millis(self.now())])?.pop().unwrap_or_default();
+            self.rows(others, params![exempt_bytes, name.0, kind, millis(self.now())])?.pop().unwrap_or_default();
         if kind == KEPT {
             SLOTS_A_BOX.allows(count.cast_unsigned() + 1)?;
         }
-        BOX_BYTES.allows((held + weight).cast_unsigned())
+        if weight <= exempt_bytes { Ok(()) } else { BOX_BYTES.allows((held + weight).cast_unsigned()) }
     }
 
     /// Notes that a box's owner was here today. Returns whether it is open.
@@ -237,7 +246,7 @@ impl Ledger {
         if kind == CHOICE {
             self.daily.choices.charge(from, 1, self.now())?;
         }
-        self.daily.charge_bytes(from, weight(body), self.now())
+        self.daily.bytes.charge(from, weight(body), self.now())
     }
 
     fn quoted_until(&self, to: BoxName, quote: &Quote) -> Answer<Timestamp> {

@@ -51,7 +51,7 @@ impl Frames {
     ) -> Answer<()> {
         let held: u64 = self.of(to, now).map(|frame| weight(&frame.body)).sum();
         BOX_BYTES.allows(held + weight(&body))?;
-        let own = || self.of(to, now).filter(|frame| frame.from == from).map(|frame| weight(&frame.body));
+        let own = || self.of(to, now).filter(|frame| frame.from.site() == from.site()).map(|frame| weight(&frame.body));
         SENDER_FRAMES.allows(own().count() as u64 + 1)?;
         SENDER_FRAME_BYTES.allows(own().sum::<u64>() + weight(&body))?;
         let share = self.room.take(Some(from), weight(&body) as usize)?;

@@ -21,12 +21,13 @@ use tokio::sync::Notify;
 
 use super::{
     frames::{Frames, micros},
+    slots::Slots,
     watchers::Watchers,
 };
 use crate::{
     limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES, weight},
     outside::Outside,
-    quota::{Address, Quota},
+    quota::{Address, AddressQuota, Quota},
     refusal::{Answer, Refusal},
 };
 
@@ -50,14 +51,16 @@ pub(crate) struct Ledger {
     pub(crate) size_max_bytes: u64,
     /// Measured when the transaction began.
     is_full: bool,
+    used_bytes: u64,
     pub(super) free_bytes: u64,
     pub(super) frames: Frames,
+    pub(super) slots: Slots,
     pub(crate) watchers: Watchers,
     /// The boxes whose day of reading is not yet written.
     pub(super) touched: HashSet<BoxName>,
     pub(super) daily: Daily,
     /// What each address has read in this minute.
-    pub(super) reads: Quota,
+    pub(super) reads: AddressQuota,
     /// What was read of each box beyond its reader's allowance.
     pub(super) spare_reads: Quota,
     /// Is notified when a notice was stored.
@@ -66,49 +69,57 @@ pub(crate) struct Ledger {
 
 /// What each address has used today.
 pub(super) struct Daily {
-    pub(super) wishes: Quota,
-    pub(super) choices: Quota,
-    pub(super) boxes: Quota,
-    pub(super) frame_bytes: Quota,
-    /// These three count by address and box.
-    pub(super) short_frames: Quota,
-    pub(super) short_frames_this_minute: Quota,
-    pub(super) pairing_frames: Quota,
-    pub(super) backups: Quota,
-    pub(super) backup_growth: Quota,
+    pub(super) wishes: AddressQuota,
+    pub(super) choices: AddressQuota,
+    pub(super) boxes: AddressQuota,
+    pub(super) frame_bytes: AddressQuota,
+    /// These four count by address and box.
+    pub(super) slots: AddressQuota,
+    pub(super) short_frames: AddressQuota,
+    pub(super) short_frames_this_minute: AddressQuota,
+    pub(super) pairing_frames: AddressQuota,
+    pub(super) backups: AddressQuota,
+    pub(super) backup_growth: AddressQuota,
     /// This counts by address and direction.
-    pub(super) backup_bytes: Quota,
-    bytes: Quota,
-    network_bytes: Quota,
+    pub(super) backup_bytes: AddressQuota,
+    pub(super) bytes: AddressQuota,
 }
 
 impl Daily {
     fn new(scale: u32) -> Self {
-        let quota = |limit: limits::Limit, period| Quota::new(limit.scaled(scale), period);
+        let quota = |limit: limits::Limit, period| AddressQuota::new(limit.scaled(scale), period);
         Self {
             wishes: quota(limits::WISHES_A_DAY, DAY),
             choices: quota(limits::CHOICES_A_DAY, DAY),
             boxes: quota(limits::BOXES_A_DAY, DAY),
             frame_bytes: quota(limits::FRAME_BYTES_A_DAY, DAY),
+            slots: quota(limits::SLOTS_A_DAY, DAY),
             short_frames: quota(limits::SHORT_FRAMES_A_DAY, DAY),
             short_frames_this_minute: quota(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
             pairing_frames: quota(limits::PAIRING_FRAMES_A_DAY, DAY),
             backups: quota(limits::BACKUPS_A_DAY, DAY),
             backup_growth: quota(limits::BACKUP_GROWTH_A_DAY, DAY),
             backup_bytes: quota(limits::BACKUP_BYTES_A_DAY, DAY),
-            bytes: quota(limits::BYTES_A_DAY, DAY),
-            network_bytes: quota(limits::NETWORK_BYTES_A_DAY, DAY),
+            bytes: AddressQuota::with_network(
+                limits::BYTES_A_DAY.scaled(scale),
+                limits::NETWORK_BYTES_A_DAY.scaled(scale),
+                DAY,
+            ),
         }
     }
+}
 
-    /// Counts bytes for an address and for its /48, or for neither.
-    pub(super) fn charge_bytes(&mut self, from: Address, bytes: u64, now: Timestamp) -> Answer<()> {
-        self.bytes.check(from, bytes, now)?;
-        if let Some(network) = from.network() {
-            self.network_bytes.charge(network, bytes, now)?;
-        }
-        self.bytes.charge(from, bytes, now)
-    }
+/// What a market holds. Its sizes are those at the last transaction.
+pub(crate) struct Stock {
+    pub(crate) boxes: u64,
+    pub(crate) messages: u64,
+    pub(crate) backups: u64,
+    pub(crate) is_full: bool,
+    pub(crate) used_bytes: u64,
+    pub(crate) size_max_bytes: u64,
+    pub(crate) backups_bytes: u64,
+    pub(crate) backups_max_bytes: u64,
+    pub(crate) free_bytes: u64,
 }
 
 impl Ledger {
@@ -133,7 +144,7 @@ impl Ledger {
         }
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
-        db.execute_batch(include_str!("backups.sql"))?;
+        db.execute_batch(include_str!("additions.sql"))?;
         Ok(Some(Self {
             db,
             home: home.to_owned(),
@@ -143,12 +154,14 @@ impl Ledger {
             disk: disk.cast_unsigned(),
             size_max_bytes: u64::MAX,
             is_full: false,
+            used_bytes: 0,
             free_bytes: 0,
             frames: Frames::default(),
+            slots: Slots::default(),
             watchers: Watchers::default(),
             touched: HashSet::new(),
             daily: Daily::new(1),
-            reads: Quota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
+            reads: AddressQuota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
@@ -157,7 +170,7 @@ impl Ledger {
     /// Applies the operator's scale. It forgets what was counted, so it is called at the start.
     pub(crate) fn scale(&mut self, scale: u32) {
         self.daily = Daily::new(scale);
-        self.reads = Quota::new(limits::READ_BYTES_A_MINUTE.scaled(scale), Duration::from_secs(60));
+        self.reads = AddressQuota::new(limits::READ_BYTES_A_MINUTE.scaled(scale), Duration::from_secs(60));
     }
 
     pub(crate) fn begin(&mut self) -> Answer<()> {
@@ -166,9 +179,9 @@ impl Ledger {
         let page_bytes = pragma("PRAGMA page_size");
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
-        let used_bytes = used_bytes.saturating_sub(self.backups_bytes().unwrap_or_default());
+        self.used_bytes = used_bytes.saturating_sub(self.backups_bytes().unwrap_or_default());
         self.free_bytes = disk::free_and_whole_bytes(&self.home).map_or(u64::MAX, |(free, _)| free).max(spare_bytes);
-        self.is_full = used_bytes >= self.size_max_bytes || self.free_bytes < DISK_RESERVE_BYTES;
+        self.is_full = self.used_bytes >= self.size_max_bytes || self.free_bytes < DISK_RESERVE_BYTES;
         Ok(())
     }
 
@@ -212,6 +225,20 @@ impl Ledger {
             is_more |= self.run(&format!("DELETE FROM {table} WHERE {key} IN ({expired})"), [bound])? == SWEEP_ROWS;
         }
         Ok(is_more)
+    }
+
+    pub(crate) fn stock(&self) -> Answer<Stock> {
+        Ok(Stock {
+            boxes: self.number("SELECT count(*) FROM boxes", [])?,
+            messages: self.number("SELECT count(*) FROM messages", [])?,
+            backups: self.number("SELECT count(*) FROM backups", [])?,
+            is_full: self.is_full,
+            used_bytes: self.used_bytes,
+            size_max_bytes: self.size_max_bytes,
+            backups_bytes: self.backups_reserved_bytes()?,
+            backups_max_bytes: self.size_max_bytes / limits::BACKUPS_SHARE,
+            free_bytes: self.free_bytes,
+        })
     }
 
     pub(crate) fn now(&self) -> Timestamp {

@@ -8,7 +8,7 @@ use tempfile::TempDir;
 
 use super::Ledger;
 use crate::{
-    limits::{BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES},
+    limits::{BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES, SLOTS_A_DAY},
     notice::{Content, Statement},
     quota::Address,
     refusal::{Answer, Refusal},
@@ -48,7 +48,7 @@ fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> Answer<bool> {
 fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
-        post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
+        post(&mut ledger, Address::V4(slot.into()), &kept(slot, b"a")).unwrap();
     }
     let more = Post::Kept { slot: *b"yet another slot", sealed: Vec::new() };
     assert_eq!(ledger.post(BOX, ONE, &more, b""), Err(Refusal::Limit("slots_a_box")));
@@ -91,7 +91,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
 fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
     let (_, mut ledger, _home) = ledger();
     for home in 0..4 {
-        ledger.daily.charge_bytes(Address::V6(home), BYTES_A_DAY.most - 100, START).unwrap();
+        ledger.daily.bytes.charge(Address::V6(home), BYTES_A_DAY.most - 100, START).unwrap();
     }
     let tiny = kept(0, b"a");
     assert_eq!(post(&mut ledger, Address::V6(0), &tiny), Err(Refusal::Limit("bytes_a_day")));
@@ -147,4 +147,70 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     ledger.post_frame(BOX, Address::V4(3), None, ([1; 16], vec![0; 99])).unwrap();
     let mut count = || ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes[0].items.len();
     assert_eq!([count(), count()], [2, 1], "the large frame is handed out once, and the kept message waits");
+}
+
+fn bodies(ledger: &mut Ledger) -> Vec<Vec<u8>> {
+    ledger.column("SELECT body FROM messages ORDER BY seq", []).unwrap()
+}
+
+fn recall(number: u8) -> Vec<u8> {
+    let mut slot = *b"a slot of hers  ";
+    slot[15] = number;
+    Post::Kept { slot, sealed: b"taken back".to_vec() }.encode()
+}
+
+#[test]
+fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..16 {
+        post(&mut ledger, ONE, &kept(slot, b"a")).unwrap();
+    }
+    assert_eq!(post(&mut ledger, ONE, &kept(16, b"a")), Err(Refusal::Limit(SLOTS_A_DAY.name)));
+    post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
+    post(&mut ledger, Address::V4(2), &kept(16, b"a")).unwrap();
+    world.pass(DAY);
+    post(&mut ledger, ONE, &kept(17, b"a")).unwrap();
+}
+
+#[test]
+fn a_box_that_is_full_of_large_messages_takes_a_recall() {
+    let (_, mut ledger, _home) = ledger();
+    for slot in 0..4 {
+        post(&mut ledger, ONE, &kept(slot, &vec![0; (1 << 20) - 19])).unwrap();
+    }
+    assert_eq!(post(&mut ledger, ONE, &kept(4, &vec![0; 40_000])), Err(Refusal::Limit("box_bytes")));
+    for number in 0..8 {
+        post(&mut ledger, ONE, &recall(number)).unwrap();
+    }
+}
+
+#[test]
+fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_it_out() {
+    let (world, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(&mut ledger, Address::V6(slot.into()), &kept(slot, b"junk")).unwrap();
+        if slot % 16 == 15 {
+            world.pass(DAY);
+        }
+    }
+    post(&mut ledger, ONE, &recall(0)).unwrap();
+    assert_eq!(post(&mut ledger, Address::V6(7), &recall(1)), Err(Refusal::Limit("slots_a_box")));
+    for other in 2..100 {
+        post(&mut ledger, Address::V4(other.into()), &recall(other)).unwrap();
+    }
+    let stored = bodies(&mut ledger);
+    assert!(stored.len() == 256 && stored.contains(&recall(0)));
+}
+
+#[test]
+fn what_the_owner_has_read_gives_way_in_a_full_box() {
+    let (_, mut ledger, _home) = ledger();
+    for slot in 0..=u8::MAX {
+        post(&mut ledger, Address::V4(slot.into()), &kept(slot, b"a")).unwrap();
+    }
+    let next = ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes.remove(0).next;
+    assert_eq!(post(&mut ledger, ONE, &recall(0)), Err(Refusal::Limit("slots_a_box")));
+    ledger.read(&[(BOX, next)], ONE).unwrap();
+    post(&mut ledger, ONE, &recall(0)).unwrap();
+    assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
 }

@@ -52,7 +52,7 @@ impl Ledger {
         }
         self.check_room()?;
         self.daily.wishes.charge(from, 1, self.now())?;
-        self.daily.charge_bytes(from, body.len() as u64, self.now())?;
+        self.daily.bytes.charge(from, body.len() as u64, self.now())?;
         let row = params![entry.id, owned.0, entry.board.to_string(), millis(entry.until), body];
         self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row).map(drop)
     }

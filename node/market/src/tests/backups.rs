@@ -1,6 +1,6 @@
 //! Backups, and the budget that they have to themselves.
 
-use allod_core::market::json::BACKUP_MAX_BYTES;
+use allod_core::market::json::{BACKUP_MAX_BYTES, BackupVersion};
 use data_encoding::BASE64;
 
 use super::{
@@ -81,4 +81,55 @@ async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_back
     backup(&market, "PUT", &mine, &[3; 40_000], HOME).await.unwrap();
     market.open(&mine, HOME).await.unwrap();
     market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
+}
+
+#[tokio::test]
+async fn whoever_fills_a_market_by_growing_his_backup_leaves_hers_room_to_grow() {
+    let market = Arc::<World>::default().market_with("one", |config| config.size_max_bytes = 4 << 20).await;
+    backup(&market, "PUT", &secret(0), &[1; 100_000], HOME).await.unwrap();
+    let mut size = 1;
+    for step in [100_000, 10_000, 1_000, 100] {
+        while backup(&market, "PUT", &secret(1), &vec![2; size + step], "192.0.2.66").await.is_ok() {
+            size += step;
+        }
+    }
+    for size in [100_001, 130_000, 157_000] {
+        backup(&market, "PUT", &secret(0), &vec![3; size], HOME).await.unwrap();
+    }
+    assert_eq!(backup(&market, "PUT", &secret(0), &vec![3; 400_000], HOME).await, refused("backups_size_bytes"));
+}
+
+#[tokio::test]
+async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
+    let mut market = Arc::<World>::default().market("one").await;
+    let mine = secret(0);
+    let call = async |market: &Stall, method: &str, rest: &str, body: &[u8]| {
+        let request = format!("{method} boxes/{}/backup{rest}", name(&mine));
+        market.call(&request, &headers(Some(&mine), HOME), body).await
+    };
+    let query = |expected, version| format!("?expected={}&version={}", BackupVersion(expected), BackupVersion(version));
+    let is_at = |version| Ok(json!({ "version": BackupVersion(version).to_string() }));
+
+    // The database and its backup are those of an earlier program.
+    call(&market, "PUT", "", b"unversioned").await.unwrap();
+    market.stop().await;
+    let earlier = "DROP TABLE backup_terms; DROP TABLE backup_spare; DROP TABLE senders";
+    rusqlite::Connection::open(market.config.home.join("market.sqlite")).unwrap().execute_batch(earlier).unwrap();
+    market.start().await;
+    assert_eq!(call(&market, "GET", "/version", b"").await, is_at(0));
+
+    call(&market, "PUT", &query(0, 1), b"first").await.unwrap();
+    call(&market, "PUT", &query(1, 2), b"second").await.unwrap();
+    for method in ["PUT", "DELETE"] {
+        for stale in [query(1, 3), String::new()] {
+            assert_eq!(call(&market, method, &stale, b"older").await, refused("over"));
+        }
+    }
+    assert_eq!(call(&market, "GET", "", b"").await, holding(b"second"));
+    assert_eq!(call(&market, "GET", "/version", b"").await, is_at(2));
+    let unsigned = market.call(&format!("GET boxes/{}/backup/version", name(&mine)), "", b"").await;
+    assert_eq!(unsigned, refused("forbidden"));
+
+    call(&market, "DELETE", &query(2, 0), b"").await.unwrap();
+    assert_eq!(call(&market, "GET", "/version", b"").await, is_at(0));
 }

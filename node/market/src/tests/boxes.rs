@@ -208,16 +208,26 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
-async fn a_full_market_takes_two_small_kept_messages_for_each_box() {
+async fn a_full_market_takes_four_small_kept_messages_for_each_box_and_one_sender_cannot_hold_them_all() {
     let (_, mut market, mine) = with_a_box().await;
+    market.post(&mine, &kept(0, &vec![0; 40_000]), HOME).await.unwrap();
     market.stop().await;
     market.config.size_max_bytes = 1;
     market.start().await;
     assert_eq!(market.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
-    market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
-    market.post(&mine, &kept(2, b"a recall"), HOME).await.unwrap();
-    assert_eq!(market.post(&mine, &kept(3, b"more"), HOME).await, refused("size_bytes"));
-    assert_eq!(market.read(&mine, "").await.0, [kept(1, b"taken back"), kept(2, b"a recall")]);
+    for slot in 1..=4 {
+        market.post(&mine, &kept(slot, b"a thief's"), HOME).await.unwrap();
+    }
+    assert_eq!(market.post(&mine, &kept(5, b"more"), HOME).await, refused("size_bytes"));
+
+    let hers = [kept(6, b"taken back"), kept(7, b"a recall")];
+    for post in &hers {
+        market.post(&mine, post, "192.0.2.2").await.unwrap();
+    }
+    for from in [HOME, "192.0.2.3"] {
+        assert_eq!(market.post(&mine, &kept(8, b"more"), from).await, refused("size_bytes"));
+    }
+    assert_eq!(market.read(&mine, "").await.0[3..], hers);
 }
 
 #[tokio::test]

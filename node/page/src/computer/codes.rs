@@ -1,6 +1,8 @@
 //! A company's screens for its counter codes.
 
-use allod_api::{AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ShowStatus, Url};
+use allod_api::{
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes, ShowStatus, Url,
+};
 use allod_messages::customers::labels;
 use maud::{Markup, html};
 
@@ -19,11 +21,12 @@ use crate::{
 const DAY_S: u64 = 86_400;
 
 pub fn routes() -> Routes {
-    Routes::new().get("/code", list).get_post("/code/new", new, add).get("/code/{id}", sheet).get_post(
-        "/code/{id}/withdraw",
-        ask_to_withdraw,
-        withdraw,
-    )
+    Routes::new()
+        .get("/code", list)
+        .get_post("/code/new", new, add)
+        .get_post("/code/replace", ask_to_replace, replace)
+        .get("/code/{id}", sheet)
+        .get_post("/code/{id}/withdraw", ask_to_withdraw, withdraw)
 }
 
 async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
@@ -63,6 +66,7 @@ async fn list(context: PageContext) -> PageResult {
         section.part {
             (paragraph("page-code-accounts"))
             (second_action_to("/code/new", "page-code-another"))
+            @if context.is_owner() { (link_line("/code/replace", "page-code-replace")) }
         }
     })
 }
@@ -82,7 +86,9 @@ fn warning(code: &CodeJson) -> Markup {
         @if let Some(risk) = &code.risk {
             div.note.bad[*risk == CodeRisk::Down] { p { (say(format!("code-risk-{risk}"))) } }
         }
-        @if code.markets.is_empty() { (aside("code-no-phones")) }
+        @if let Some(id) = code.phones_message() {
+            @if code.dead_for_phones { div.note.bad { (paragraph(id)) } } @else { (aside(id)) }
+        }
     }
 }
 
@@ -182,4 +188,19 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(RemoveCode::new(id)).await?;
     Ok(context.done("/code", "page-code-withdrawn"))
+}
+
+async fn ask_to_replace(context: PageContext) -> PageResult {
+    for_a_company(&context, "/connect")?;
+    context.question(Tab::Customers, "page-code-replace-title").show(html! {
+        (back("/code", "page-place-code"))
+        (heading("page-code-replace-title", "page-code-replace-why"))
+        (paragraph("page-code-replace-how"))
+        (context.confirm("/code/replace", &[], "page-code-replace", "/code", "page-code-keep-all"))
+    })
+}
+
+async fn replace(context: PageContext) -> PageResult {
+    context.call(ReplaceCodes::new()).await?;
+    Ok(context.done("/code", "page-code-replaced"))
 }

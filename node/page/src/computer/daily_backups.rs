@@ -87,6 +87,10 @@ pub async fn reminder(context: &PageContext) -> Markup {
         Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => say(msg!("backups-today-old", day = at)),
         _ => return Markup::default(),
     };
+    reminder_note(said)
+}
+
+pub fn reminder_note(said: Markup) -> Markup {
     html! { p.note { (said) " " (link_to(HERE, "backups-today-link")) } }
 }
 

@@ -128,16 +128,18 @@ fn market(context: &PageContext, here: &str, ours: &[MarketJson], typed: &FormDa
         form.part method="post" action=(context.to(here)) data-still {
             (subheading("reach-market"))
             (paragraph("reach-market-how"))
-            @if ours.is_empty() {
-                @for market in markets::shipped() { p { (msg!("markets-suggested", market = market.as_str())) } }
-                (Field::text("market", "reach-market-label", typed.one("market")))
-                (remark("page-markets-sees"))
-                div.actions { button name="way" value="market" { (say("page-markets-do")) } }
-            } @else {
+            @if !ours.is_empty() {
                 (ledger(ours, |one| {
                     dated_row(&one.market, say(if one.online { "page-markets-answers" } else { "page-markets-silent" }))
                 }))
                 (link_line("/settings/markets", "page-markets-link"))
+            }
+            @if ours.len() < 2 {
+                (paragraph("markets-two"))
+                @for market in markets::shipped() { p { (msg!("markets-suggested", market = market.as_str())) } }
+                (Field::text("market", "reach-market-label", typed.one("market")))
+                (remark("page-markets-sees"))
+                div.actions { button name="way" value="market" { (say("page-markets-do")) } }
             }
         }
     }

@@ -73,6 +73,7 @@ fn progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
             @if customers.away > 0 {
                 (paragraph(key.outlook()))
                 @if key == NewKey::Unpublished { (link_line(SITE, "review-publish")) }
+                (paragraph("review-phones"))
                 (aside("review-back-by-hand"))
             }
         }
@@ -104,6 +105,7 @@ async fn show(context: PageContext) -> PageResult {
             (action_to("/", "page-place-today"))
         } @else {
             (heading(title, "review-why"))
+            (remark("review-erasures"))
             ul.ledger {
                 @if let Some(systems) = &waiting.systems {
                     @let line = msg!("review-page-systems-how", count = systems.len(), systems = all_names(systems));

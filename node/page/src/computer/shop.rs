@@ -6,7 +6,7 @@ use maud::html;
 
 use crate::{
     asks::ask_items,
-    computer::{collect, customers::news, daily_backups, limits, review, selling},
+    computer::{checks, collect, customers::news, daily_backups, limits, review, selling},
     framework::{PageContext, PageError, PageResult, Reader, Tab, agenda::Agenda, bdi, parts::*, shards::leading_to},
     peers,
     screens::today::way,
@@ -28,7 +28,8 @@ pub async fn today(context: &PageContext) -> PageResult {
     );
     let (mut items, of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
         waiting.map_err(|error| context.trouble(&error))?;
-    let no_backup = daily_backups::reminder(context).await;
+    let (of_checks, no_backup) = checks::on_today(context).await?;
+    items.extend(of_checks);
     let (mut asks, mut doubted) = (Vec::new(), Vec::new());
     for id in &known.asks {
         asks.push(from_its_shard(context, id, ShowAsk::new(id)).await?.1.ask);
@@ -59,7 +60,7 @@ pub async fn today(context: &PageContext) -> PageResult {
             }
         }
         (super::reach::on_today(context, &status))
-        @if context.is_owner() { (no_backup) }
+        (no_backup)
         @if is_new {
             ul.ledger {
                 (way("/code", "customers-way-code", "customers-way-code-how"))

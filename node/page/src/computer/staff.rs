@@ -215,7 +215,13 @@ fn line(one: &AuditJson) -> Markup {
     html! {
         (dated_row(title, locale().moment(one.from.0)))
         p.soft {
-            @if !one.paths.is_empty() { (mention_theirs(&one.paths)) ". " }
+            @if !one.paths.is_empty() {
+                @match allod_messages::audit::subjects(lang(), one) {
+                    Some(subjects) => (bdi(&subjects.join(", "))),
+                    None => (mention_theirs(&one.paths)),
+                }
+                ". "
+            }
             @if let Some(purpose) = &one.purpose { (bdi(&purpose_name(&locale(), purpose))) ". " }
             @if one.count > 1 { (msg!("audit-times", count = one.count, last = locale().moment(one.to.0))) }
         }

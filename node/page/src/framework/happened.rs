@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{EntryJson, ListUses, Text, Time, UsedJson, to_texts};
+use allod_api::{EntryJson, ReadLatest, ShowUseTotals, Text, Time, to_texts};
 use allod_messages::{
     locale::{bdi, marked},
     things::{self, Thing, texts},
@@ -21,7 +21,6 @@ use super::{
     paging::LINES,
     parts::*,
     places::company_path,
-    usual,
 };
 
 pub fn routes() -> Routes {
@@ -70,25 +69,34 @@ impl Use {
     }
 }
 
-/// The uses of each company that has been looked up.
-type Uses = BTreeMap<String, Vec<UsedJson>>;
+/// How many reports of one company are told as one line. Older ones are passed over.
+const REPORTS_JOINED_MAX: usize = 32;
 
 /// The newest things that happened, newest first. All uses by one company are one line, and so are its downloads.
 pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> Result<Vec<Event>, PageError> {
     let entries = match peer {
-        Some(_) => context.latest(peer, 0, LINES).await?,
+        Some(_) => context.recent(peer, LINES).await?,
         None => {
             let overview = context.overview().await?;
             let is_of_device = |entry: &EntryJson| overview.companies.get(&entry.peer).is_some_and(|it| it.is_device);
             overview.latest.iter().filter(|entry| !is_of_device(entry)).cloned().collect()
         }
     };
-    let (mut shown, mut uses) = (Vec::<Event>::new(), Uses::new());
-    for mut event in events(&entries) {
-        if shown.len() == most && event.used.as_ref().is_none_or(|used| !uses.contains_key(&used.peer)) {
+    let mut shown = Vec::<Event>::new();
+    let mut reports = BTreeMap::<&str, usize>::new();
+    for entry in &entries {
+        let is_report = matches!(entry.kind.as_str(), "Used" | "Read");
+        let reports_told = reports.get(entry.peer.as_str()).copied().unwrap_or(0);
+        if is_report && reports_told == REPORTS_JOINED_MAX {
+            continue;
+        }
+        let Some(event) = tell(entry) else { continue };
+        if shown.len() == most && (event.used.is_none() || reports_told == 0) {
             break;
         }
-        name_download(context, &mut event, &mut uses).await?;
+        if is_report {
+            reports.insert(&entry.peer, reports_told + 1);
+        }
         let mut newer = shown.iter_mut().filter_map(|event| event.used.as_mut());
         if let Some(used) = &event.used
             && let Some(newer) = newer.find(|newer| newer.peer == used.peer && newer.is_download == used.is_download)
@@ -105,8 +113,11 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         if let Some(since) = used.since {
             event.said = used.tell(since, event.at);
         }
-        let usual = usual::exceeded(&uses[&used.peer]);
-        if !judged.contains(&used.peer) && (usual.is_some() || used.since.is_some()) {
+        if judged.contains(&used.peer) {
+            continue;
+        }
+        let usual = context.call(ShowUseTotals::new(&used.peer)).await?.exceeded();
+        if usual.is_some() || used.since.is_some() {
             event.said = html! {
                 (event.said) br;
                 span.small {
@@ -118,22 +129,6 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         judged.push(used.peer);
     }
     Ok(shown)
-}
-
-/// Rewords a use that was a download, which the log does not tell apart.
-async fn name_download(context: &PageContext, event: &mut Event, uses: &mut Uses) -> Result<(), PageError> {
-    let Some(used) = &mut event.used else { return Ok(()) };
-    let peer = &used.peer;
-    if !uses.contains_key(peer) {
-        uses.insert(peer.clone(), context.all(ListUses::new().peer(peer)).await?);
-    }
-    let downloaded = uses[peer].iter().filter(|one| one.downloaded && one.at == event.at);
-    let paths = Vec::from_iter(downloaded.map(|one| one.path.clone()));
-    if !paths.is_empty() {
-        event.said = say(msg!("page-happened-downloaded", peer = mentioned(peer), things = mention(&paths)));
-        (used.selectors, used.is_download) = (paths, true);
-    }
-    Ok(())
 }
 
 fn events(entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
@@ -208,6 +203,13 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         / selectors.len().max(1) as u64)
         .max(1);
     let (peer, kept) = (&entry.peer, listed("kept"));
+    let downloaded = listed("downloaded");
+    if !downloaded.is_empty() {
+        let said = say(msg!("page-happened-downloaded", peer = mentioned(peer), things = mention(&downloaded)));
+        let selectors = to_texts(downloaded);
+        let used = Use { peer: peer.clone(), selectors, kept: to_texts(kept), is_download: true, since: None };
+        return Some(Event { at: entry.at, said, used: Some(used) });
+    }
     let said = html! {
         (msg!(id, peer = mentioned(peer), things, purpose, count, names, text = fact("text")))
         @if line == "log-granted-naming" && ours { " " (msg!("page-happened-may-pass", peer, names)) }
@@ -272,22 +274,16 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let peer = asked.some("peer");
     let (skipped, overview) = (context.skipped(), context.overview().await?);
     let words = asked.one("q").to_lowercase();
-    let (mut shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
+    let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = words.render().0;
         let found =
             Vec::from_iter(events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)));
         let lines = found.len();
         (found.into_iter().skip(skipped).take(LINES).collect(), lines)
-    } else if peer.is_none() && skipped + LINES < LATEST {
-        (events(context.paged(&overview.latest)).collect(), overview.latest.len())
     } else {
-        let entries = context.latest(peer, skipped, LINES + 1).await?;
-        (events(&entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
+        let entries = context.items(ReadLatest::new().peer(peer).skip(skipped).limit(LINES + 1)).await?;
+        (entries.iter().take(LINES).filter_map(tell).collect(), skipped + entries.len())
     };
-    let mut uses = Uses::new();
-    for event in &mut shown {
-        name_download(&context, event, &mut uses).await?;
-    }
     let month = |event: &Event| locale().month(event.at.0);
     context.screen(Tab::Today, "page-happened-title").show(html! {
         (peer.map_or_else(|| back("/", "page-place-today"), back_to_company))

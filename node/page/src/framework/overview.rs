@@ -5,7 +5,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::{AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadLatest};
+use allod_api::{AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent};
 use allod_messages::things::texts;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
@@ -24,6 +24,8 @@ pub struct Company {
     pub is_device: bool,
     /// A restore has raised a doubt that belongs on the first screen.
     pub is_doubted: bool,
+    /// It has named a market that the person has not accepted.
+    pub has_other_markets: bool,
     /// What it was given, in any state.
     pub grants: Vec<Arc<GrantJson>>,
 }
@@ -35,6 +37,7 @@ impl Company {
             is_closed: peer.state == PeerState::Closed,
             is_device: peer.device,
             is_doubted: !peer.device && is_news(peer),
+            has_other_markets: !peer.other_markets.is_empty(),
             grants: Vec::new(),
         };
         (peer.peer.clone(), company)
@@ -100,14 +103,9 @@ impl PageContext {
         Ok(asks.into_iter().filter(|ask| ask.state == AskState::Open).collect())
     }
 
-    /// The newest entries of all logs, or of one company's.
-    pub async fn latest(
-        &self,
-        peer: Option<&str>,
-        skip: usize,
-        limit: usize,
-    ) -> Result<Vec<Arc<EntryJson>>, PageError> {
-        let entries = self.items(ReadLatest::new().peer(peer).skip(skip).limit(limit)).await?;
+    /// The newest entries of all logs, or of one company's. Those behind a flood of entries are left out.
+    pub async fn recent(&self, peer: Option<&str>, limit: usize) -> Result<Vec<Arc<EntryJson>>, PageError> {
+        let entries = self.items(ReadRecent::new().peer(peer).limit(limit)).await?;
         Ok(entries.into_iter().map(Arc::new).collect())
     }
 }
@@ -140,7 +138,7 @@ impl Overview {
                 company.grants.push(Arc::new(grant));
             }
         }
-        self.latest.extend(context.latest(peer, 0, LATEST).await?);
+        self.latest.extend(context.recent(peer, LATEST).await?);
         Ok(())
     }
 }

@@ -46,7 +46,7 @@ fn row(grant: &GrantJson) -> Markup {
 }
 
 async fn confirm(context: PageContext, id: String) -> PageResult {
-    let grant = context.call(ShowGrant::new(&id)).await?.grant;
+    let grant = context.call(ShowGrant::new(&id).brief(true)).await?.grant;
     let context = context.about(&grant.peer).await;
     let (peer, (_, action)) = (&grant.peer, words(&grant));
     let (title, outcome) = match (grant.is_gift(), is_active(&grant)) {
@@ -74,7 +74,7 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
 
 async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResult {
     context.call(GiveBack::new(&id).remove(sent.one("remove") == "yes")).await?;
-    let grant = context.call(ShowGrant::new(id)).await?.grant;
+    let grant = context.call(ShowGrant::new(id).brief(true)).await?.grant;
     Ok(go(company_path(&grant.peer)))
 }
 

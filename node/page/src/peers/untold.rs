@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_api::{CopyAccess, ListUntold, PeerJson, ShowPeer, UntoldJson, UntoldPeerJson, Url};
 use allod_client::ClientError;
 use allod_formats::time_text;
+use allod_messages::delivery::Progress;
 use maud::{Markup, html};
 
 use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time};
@@ -18,7 +19,13 @@ fn access(untold: &UntoldJson) -> CopyAccess {
 
 fn title(peer: &str, untold: &UntoldJson) -> Markup {
     let selectors = &untold.selectors;
-    let things = if access(untold) == CopyAccess::Over { mention_own(selectors) } else { mention(selectors) };
+    let things = if untold.everything {
+        say("revoke-anything")
+    } else if access(untold) == CopyAccess::Over {
+        mention_own(selectors)
+    } else {
+        mention(selectors)
+    };
     say(msg!("page-untold-title", peer, things))
 }
 
@@ -28,8 +35,15 @@ fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
     if view.unrecognised.is_some() {
         return say_about("unrecognised-taken", peer);
     }
-    let (since, until) = (locale().since(untold.since.0), locale().until(time(&untold.readable_until)));
-    say(msg!("page-untold-line", peer, since, until, reading = access(untold).as_str().to_owned()))
+
+    let progress = Progress::of_untold(untold).with(view);
+    let status = if progress.is_unreached() {
+        msg!("page-untold-away", peer, since = locale().since(untold.since.0))
+    } else {
+        progress.of_end(peer, &view.markets)
+    };
+    let until = locale().until(time(&untold.readable_until));
+    say(msg!("page-untold-line", status = say(status), until, reading = access(untold).as_str().to_owned()))
 }
 
 /// The screen that looks for a peer at the addresses of a new code.

@@ -1,7 +1,7 @@
 //! The screens on which a phone's app opens: its first visit, and a code that came as a link.
 //!
-//! The first visit is one screen, since its reader may be standing at a counter. The 24 words and a passphrase come
-//! later. Anybody can make a link, so opening one contacts nobody and changes nothing.
+//! The first visit is one screen, since its reader may be standing at a counter. The 24 words come later.
+//! Anybody can make a link, so opening one contacts nobody and changes nothing.
 
 use allod_api::{Url, invitation_markets};
 use allod_core::{failure::NodeRefusal, own_name::node_name, restore::Opened};

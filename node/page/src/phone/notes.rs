@@ -1,9 +1,11 @@
 //! What a person must know because Allod runs in her phone's browser: whom she trusts, and what can be lost.
 
-use allod_api::{MarketBackupState, PeerJson, ShowMarketBackup};
+use allod_api::{GrantJson, MarketBackupState, PeerJson, ShowMarketBackup};
 use allod_core::http_client::host_of;
 use allod_formats::{text::registered_domain, time_text};
-use allod_protocol::step::command::GrantState;
+use allod_messages::delivery::Progress;
+use allod_protocol::step::command::{Delivery, GrantState};
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
@@ -44,7 +46,8 @@ pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Ma
     Ok(html! { (shared_domain(context, &hosts)) @if !is_safe { (remark("phone-not-lasting")) } })
 }
 
-/// Says by when the app must be opened again, and offers a backup once there is something to lose.
+/// Says which loans are not sent yet and by when the app must be opened again, and offers a backup once there
+/// is something to lose.
 pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     let mut loans = context.given(None).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
@@ -53,7 +56,14 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
         time(&loan.lease_until).filter(is_cut_short)
     });
     let has_none = context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
+    let is_unsent = |loan: &&GrantJson| Progress::of_loans([*loan]).is_some_and(|it| it.delivery == Delivery::Queued);
+    let mut unsent = loans.iter().filter(is_unsent).map(|loan| loan.peer.as_str()).unique().collect_vec();
+    // Keeping the app open ends no doubt, and Today has a note about each.
+    let overview = context.overview().await?;
+    unsent.retain(|name| overview.companies.get(*name).is_some_and(|company| !company.is_doubted));
+
     Ok(html! {
+        @if !unsent.is_empty() { div.note #undelivered { p { (locale().about_all("told-offline", &unsent)) } } }
         @if has_none && loans.iter().any(|loan| Some(loan.from.0) > context.phone().last_copy()) {
             div.note { (paragraph("phone-no-backup")) (second_action_to(market_backup::HERE, "phone-back-up")) }
         }

@@ -3,10 +3,13 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson, ReadFields,
-    RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
+    FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadFields, RenamePeer,
+    ResumePeer, ShowPeer, ShowUseTotals, Time, Url, UseTotalsJson,
 };
-use allod_messages::things::{self, Thing, gather, of_fields, of_selectors};
+use allod_messages::{
+    delivery::Progress,
+    things::{self, Thing, gather, of_fields, of_selectors},
+};
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
 use itertools::Itertools;
 use maud::{Markup, html};
@@ -16,7 +19,7 @@ use crate::{
     framework::{
         FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
         bdi, company, company_path, company_places, concerns, covers, go, happened, lent::is_running, mention_own,
-        nothing_there, parts::*, search_form, take_back_path, tally, texts, time, usual,
+        nothing_there, parts::*, search_form, take_back_path, tally, texts, time,
     },
     grants::values,
     peers::{untold, views},
@@ -72,6 +75,8 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         msg!("page-companies-found", count, words = wanted.exact("q"))
     } else if names.is_empty() && others.found > 0 {
         msg!("page-register-count", count = others.found)
+    } else if lent_to == 0 && crate::devices::is_ending_elsewhere(&context).await? {
+        "devices-page-ending".into()
     } else if lent_to == 0 && !elsewhere.0.is_empty() {
         "devices-page-none-here".into()
     } else {
@@ -152,10 +157,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let overview = context.overview().await?;
     let given = overview.companies.get(&name).map_or(&[][..], |company| &company.grants);
     let asks = overview.asks.iter().filter(|ask| ask.peer == name).cloned().collect_vec();
-    let mut used = context.all(ListUses::new().peer(&name)).await?;
-    // That a system keeps something is said only while it is lent.
-    let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
-    used.retain(|used| used.direction == GrantDirection::Given && (used.count > 0 || is_lent(used)));
+    let totals = context.call(ShowUseTotals::new(&name)).await?;
     let may_ask = is_company && !context.is_company();
     let requests = if may_ask {
         super::lending::requests(&context, &peer, added.requests).await?
@@ -164,7 +166,10 @@ async fn one(context: PageContext, name: String) -> PageResult {
     };
     let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
     let told = told_us(&context, &name, &held).await?;
-    let recipients = crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]);
+    // The overview is not read again when only a status changes.
+    let present = context.given(Some(&name)).await?;
+    let recipients = crate::recipients::reached(&context, &name, &present, &[]);
+    let undelivered = if peer.state == PeerState::Paired { Progress::of_loans(&present) } else { None };
     let holding = lent.by_company().pop();
     let values = values(&context, &lent).await?;
     let values = apart_by_age(&lent, &values);
@@ -182,9 +187,13 @@ async fn one(context: PageContext, name: String) -> PageResult {
                 " " (crate::domain::identity(&peer))
             }
             (crate::markets::way(&peer))
+            (crate::markets::offer(&context, &peer))
             (crate::peers::notes(&context, &peer))
             (added.notes)
             @if let Some(note) = untold::note(&peer) { (note) }
+            @if let Some(progress) = undelivered {
+                p #undelivered { (progress.with(&peer).of_change(&name)) " " (link_to(&here, "page-look-again")) }
+            }
             @if let Some(said) = unconfirmed(&name, given) { (remark(said)) }
             @if let Some(ended) = ended_early(&name, given, holding.as_ref()) { (remark(ended)) }
             @if let Some(state) = state {
@@ -204,11 +213,13 @@ async fn one(context: PageContext, name: String) -> PageResult {
         @if count > 0 {
             section.part {
                 @if !added.above_loans.0.is_empty() { (subheading("company-page-has")) }
-                (values_list(&name, &values, &used))
+                (values_list(&name, &values, &totals))
                 (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
             }
+        } @else if peer.may_hold_unlisted {
+            (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
         }
-        (crate::grants::downloads(&name, &used))
+        (crate::grants::downloads(&name, &totals, &[]))
         (recipients)
         (crate::checks::kept_by(&context, &peer).await?)
         @if may_ask && peer.state == PeerState::Paired {
@@ -217,8 +228,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
         (crate::threads::button(&peer))
         (added.below_loans)
         (crate::pairing::six_words(&peer))
-        (uses(&name, &used))
-        (crate::breaches::why_form(&context, &name, &used))
+        (uses(&name, &totals))
+        (crate::breaches::why_form(&context, &name, &totals))
         @if !told.is_empty() {
             // Each read of these values is counted and reported, so the page does not refresh by itself.
             section.part data-still {
@@ -292,9 +303,10 @@ fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thin
     groups.into_iter().flat_map(of_group).collect()
 }
 
-fn values_list(peer: &str, things: &[Thing], used: &[UsedJson]) -> Markup {
-    let month = usual::month_of(Time(allod_formats::time_text::now()));
-    let of_month = Vec::from_iter(used.iter().filter(|used| usual::month_of(used.at) == month));
+fn values_list(peer: &str, things: &[Thing], totals: &UseTotalsJson) -> Markup {
+    let now = Time(allod_formats::time_text::now()).to_string();
+    let is_current = totals.months.last().is_some_and(|newest| now.starts_with(&newest.month));
+    let of_month = if is_current { &totals.tallies[..] } else { &[] };
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {
@@ -303,7 +315,7 @@ fn values_list(peer: &str, things: &[Thing], used: &[UsedJson]) -> Markup {
                     .filter(|used| covers(selector, &used.path))
                     .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 @let is_kept =
-                    used.iter().any(|used| used.kept && thing.selectors.iter().any(|one| covers(one, &used.path)));
+                    totals.kept.iter().any(|kept| thing.selectors.iter().any(|one| covers(one, kept)));
                 div {
                     dt { (bdi(&thing.label)) }
                     dd.value { (marked_value(&thing.value)) }
@@ -324,15 +336,12 @@ fn values_list(peer: &str, things: &[Thing], used: &[UsedJson]) -> Markup {
 }
 
 /// Renders the company's uses by month, and the latest month's uses in a table.
-fn uses(peer: &str, used: &[UsedJson]) -> Markup {
-    let months = usual::by_month(used);
-    let Some((&newest, &times)) = months.last_key_value() else {
+fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
+    let first_day = |month: &str| format!("{month}-01").parse::<jiff::civil::Date>().unwrap_or_default();
+    let months = totals.months.iter().map(|one| (first_day(&one.month), one.count)).collect_vec();
+    let Some(&(newest, times)) = months.last() else {
         return html! {};
     };
-    let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
-    for use_of in used.iter().filter(|used| used.count > 0 && usual::month_of(used.at) == newest) {
-        *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
-    }
     let month_name = |month| allod_messages::letter_format::month_name(month, lang());
     let shown = months.into_iter().tail(11).collect_vec();
     let most = shown.iter().map(|(_, times)| *times).fold(1, u64::max);
@@ -340,7 +349,7 @@ fn uses(peer: &str, used: &[UsedJson]) -> Markup {
     html! {
         section.part #used {
             h2 { (msg!("page-used-title", count = times, month = month_name(newest))) }
-            @if let Some(usual) = usual::exceeded(used) {
+            @if let Some(usual) = totals.exceeded() {
                 p { (msg!("page-used-unusual", count = usual)) }
             }
             @if shown.len() > 1 {
@@ -375,14 +384,14 @@ fn uses(peer: &str, used: &[UsedJson]) -> Markup {
                             }
                         }
                         tbody {
-                            @for ((path, purpose, reason), times) in &rows {
+                            @for tally in &totals.tallies {
                                 tr {
-                                    th scope="row" { (things::selector_label(&locale(), path)) }
+                                    th scope="row" { (things::selector_label(&locale(), &tally.path)) }
                                     td {
-                                        (say_text(format!("purpose-{purpose}")))
-                                        @if !reason.is_empty() { " " (quoted(reason)) }
+                                        (say_text(format!("purpose-{}", tally.purpose)))
+                                        @if let Some(reason) = &tally.reason { " " (quoted(reason)) }
                                     }
-                                    td.number { (times) }
+                                    td.number { (tally.count) }
                                 }
                             }
                         }
@@ -421,6 +430,9 @@ async fn rename(context: PageContext, name: String, sent: FormData) -> PageResul
 
 async fn resume(context: PageContext, name: String) -> PageResult {
     context.call(ResumePeer::new(&name)).await?;
+    if context.peer(&name).await?.is_paused() {
+        return Ok(context.tell(company_path(&name), say_about("resume-still-paused", &name)));
+    }
     Ok(context.done(company_path(&name), say_about("page-resumed", &name)))
 }
 

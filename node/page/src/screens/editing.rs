@@ -1,8 +1,9 @@
 //! Screens that add, change and remove the user's own values.
 
 use allod_api::{ReadFields, RemovePath, WrittenJson};
+use allod_messages::delivery::{GROUPED, Progress};
 use allod_messages::things::{self, ME, field_label, parts};
-use allod_protocol::{model::value::Type, step::command::Delivery};
+use allod_protocol::model::value::Type;
 use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
@@ -12,6 +13,9 @@ use crate::framework::{
     record_path,
     writing::{dates_read, write, write_labelled},
 };
+
+/// How many companies get a sentence of their own about why a change is withheld.
+const WITHHELD_SHOWN: usize = 10;
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -25,15 +29,16 @@ pub fn routes() -> Routes {
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
 fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
-    let sentence = |state: Delivery, id| {
-        let told = Vec::from_iter(answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()));
-        html! { @if !told.is_empty() { " " (about_peers(id, &told)) } }
+    let sentence = |id, shown| {
+        let told = answer.told.iter().filter(|told| Progress::of_reply(told).id() == id);
+        let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
+        html! { @if !peers.is_empty() { " " (about_peers(shown, &peers)) } }
     };
+    let withheld = answer.told.iter().filter(|told| !GROUPED.contains(&Progress::of_reply(told).id()));
     html! {
         (succeeded("page-saved"))
-        (sentence(Delivery::Delivered, "page-saved-have"))
-        (sentence(Delivery::Queued, "page-saved-wait"))
-        (sentence(Delivery::Kept, "markets-told-kept"))
+        @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
+        @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::of_reply(told).of_change(&told.peer)) }
         (dates_read(fields))
     }
 }

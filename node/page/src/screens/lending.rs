@@ -3,11 +3,12 @@
 //! The purpose is chosen first, because the terms depend on it and the user must see them before lending.
 
 use allod_api::{Lend, PeerJson, RequestJson, ShowDealings, ShowLoanTerms, TermsState, Url};
+use allod_messages::delivery::Progress;
 use allod_messages::{
     rights,
     things::{ME, Thing, of_fields, purpose, selectors_of, shortened},
 };
-use allod_protocol::step::command::{Delivery, GrantState, Mode};
+use allod_protocol::step::command::{GrantState, Mode};
 use maud::{Markup, html};
 
 use crate::{
@@ -183,10 +184,15 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         match context.try_call(loan.terms(sent.some("terms"))).await {
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {
-                let has_it = lent.told.iter().all(|told| told.state == Delivery::Delivered);
                 let things = mention_own(&lent.selectors);
-                let id = if has_it { "page-lend-done" } else { "page-lend-queued" };
-                return Ok(context.done(company_path(&peer.peer), msg!(id, peer = &peer.peer, things)));
+                let said = html! {
+                    (succeeded(msg!("page-lend-done", peer = &peer.peer, things)))
+                    // A person's next screen shows the status as it is then.
+                    @if let Some(told) = lent.told.first() {
+                        @if context.is_company() { " " (Progress::of_reply(told).of_change(&peer.peer)) }
+                    }
+                };
+                return Ok(context.tell(company_path(&peer.peer), said));
             }
         }
     };

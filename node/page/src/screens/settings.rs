@@ -109,10 +109,15 @@ async fn settings(context: PageContext) -> PageResult {
         section.part {
             (subheading("page-settings-in"))
             ul.ledger {
-                @if !context.page.host().is_of_shard() {
+                @if context.is_phone() {
+                    @if context.page.host().is_protected() {
+                        (setting("page-passphrase", "phone-passphrase-what", removal_form(&context)))
+                    }
+                } @else if !context.page.host().is_of_shard() {
                     (setting("page-passphrase", "page-passphrase-what", passphrase_form(&context)))
                 }
-                (setting("page-words-word", "page-words-what", words_form(&context).await))
+                @let words_what = if context.is_phone() { "phone-words-why" } else { "page-words-what" };
+                (setting("page-words-word", words_what, words_form(&context).await))
                 @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
                 @if context.can_lock() {
                     @let button = context.post_button("", "second", "/lock", "page-lock-now");
@@ -186,6 +191,12 @@ fn passphrase_form(context: &PageContext) -> Markup {
     context.folded_form(action, "/settings/passphrase", action, fields)
 }
 
+/// A phone can't set a passphrase, but may have one from an earlier version.
+fn removal_form(context: &PageContext) -> Markup {
+    let field = html! { (Field::passphrase("old", "page-passphrase-now")) };
+    context.folded_form("phone-passphrase-remove", "/settings/passphrase", "phone-passphrase-remove", field)
+}
+
 async fn words_form(context: &PageContext) -> Markup {
     if context.hand_over(Handover::NeedsWords("/settings")).await.is_err() {
         return link_line(Url::new("/words").with("then", "/settings"), "phone-words-show");
@@ -194,11 +205,14 @@ async fn words_form(context: &PageContext) -> Markup {
 }
 
 async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
-    // Without the words, a forgotten passphrase would lock her out for good.
-    context.hand_over(Handover::NeedsWords("/settings")).await?;
-    let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
-    let done = if context.page.host().is_protected() { "page-passphrase-changed" } else { "page-passphrase-is-set" };
-    match context.try_call(ChangePassphrase::new().old(sent.secret("old")).next(Secret::new(new))).await {
+    let mut request = ChangePassphrase::new().old(sent.secret("old"));
+    let mut done = "phone-passphrase-removed";
+    if !context.is_phone() {
+        let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
+        request = request.next(Secret::new(new));
+        done = if context.page.host().is_protected() { "page-passphrase-changed" } else { "page-passphrase-is-set" };
+    }
+    match context.try_call(request).await {
         Ok(_) => Ok(context.done("/settings", done)),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
@@ -214,9 +228,12 @@ async fn words(context: PageContext, sent: FormData) -> PageResult {
     }
 }
 
-async fn language(context: PageContext, sent: FormData) -> Response {
+async fn language(context: PageContext, sent: FormData) -> PageResult {
+    if context.is_company() {
+        context.call(allod_api::AuditAttempt::new("set_language")).await?;
+    }
     context.page.host().speak(sent.lang());
-    go("/settings")
+    Ok(go("/settings"))
 }
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
@@ -333,7 +350,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
                 form.opened method="post" action=(action) {
                     @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (say(wrong)) } }
                     (words_field(words, by_words))
-                    (Field::new_passphrase("page-passphrase-new", false))
+                    @if !context.is_phone() { (Field::new_passphrase("page-passphrase-new", false)) }
                     (second_submit("page-open"))
                 }
             }
@@ -346,8 +363,8 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
     let words = sent.one("words");
     let (unlock, wrong) = match sent.new_passphrase() {
         _ if words.is_empty() => (Unlock::new().passphrase(sent.secret("pass")), "page-locked-wrong"),
-        Ok(_) => (Unlock::new().phrase(Secret::new(words)), "page-locked-wrong-words"),
-        Err(wrong) => return Ok(ask(&context, words, Some(wrong)).await),
+        Err(wrong) if !context.is_phone() => return Ok(ask(&context, words, Some(wrong)).await),
+        _ => (Unlock::new().phrase(Secret::new(words)), "page-locked-wrong-words"),
     };
     match context.try_call(unlock).await {
         Ok(_) => context.wake(),
@@ -359,8 +376,14 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
         Err(error) => return Err(context.trouble(&error)),
     }
     if !words.is_empty() {
-        context.call(ChangePassphrase::new().phrase(Secret::new(words)).next(Secret::new(sent.exact("p1")))).await?;
-        context.say_next(succeeded("page-passphrase-changed"));
+        let request = ChangePassphrase::new().phrase(Secret::new(words));
+        if context.is_phone() {
+            context.call(request).await?;
+            context.say_next(succeeded("phone-passphrase-removed"));
+        } else {
+            context.call(request.next(Secret::new(sent.exact("p1")))).await?;
+            context.say_next(succeeded("page-passphrase-changed"));
+        }
     }
     Ok(go(context.query.then()))
 }

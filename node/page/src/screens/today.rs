@@ -43,6 +43,7 @@ async fn today(context: PageContext) -> PageResult {
     let has_address = find("street").is_some();
     let (mut news, is_complete) = gather(&context).await;
     news.extend(ask_items(&asks));
+    news.extend(crate::markets::offers(&context).await?);
     let agenda = Agenda::of(&Reader::of(&context), news).await;
     let pressing = usize::from(!doubts.0.is_empty()) + agenda.needs() + asks.len().saturating_sub(ITEMS_MAX);
     let is_alone = lent.grants.is_empty() && events.is_empty();
@@ -65,6 +66,7 @@ async fn today(context: PageContext) -> PageResult {
         news = agenda.open.len()
     );
     let holdings = lent.by_company();
+    let is_lending_elsewhere = holdings.is_empty() && crate::devices::is_lending_elsewhere(&context).await?;
     let first = html! {
         (doubts)
         (agenda.render(&context))
@@ -94,7 +96,11 @@ async fn today(context: PageContext) -> PageResult {
                 }
                 aside.part aria-labelledby="now" {
                     h2 #now { (say("page-who-has-what")) }
-                    @if holdings.is_empty() { (paragraph("page-companies-none")) }
+                    @if is_lending_elsewhere {
+                        (link_line("/companies", "devices-page-none-here"))
+                    } @else if holdings.is_empty() {
+                        (paragraph("page-companies-none"))
+                    }
                     (ledger(holdings.iter().take(HOLDERS_SHOWN), |holding| html! {
                         (company(&holding.peer)) span.small.soft { (things_until(holding)) }
                     }))

@@ -16,7 +16,7 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
-use allod_api::{CheckLogin, ListStaff, LoginJson, Secret, Url};
+use allod_api::{AuditAttempt, CheckLogin, ListStaff, LoginJson, Secret, Url};
 use allod_client::{
     ClientError,
     staff::{Admitted, CallerAddress},
@@ -137,19 +137,29 @@ impl Page {
         locked(&self.kept::<Sessions>().0).clear();
         let routes = self.features().routes();
         let door = Arc::new(Door { page: self.clone(), guesses: Guesses::default(), routes: routes.paths().to_vec() });
-        let screens = self.router_of(routes.router.route_layer(middleware::from_fn(by_role)));
+        let screens = self.router_of(routes.router.route_layer(middleware::from_fn_with_state(self.clone(), by_role)));
         let screens = screens.layer(middleware::from_fn_with_state(door, guard));
         if self.server().shards.get().is_some() { super::shards::around(screens, self.clone()) } else { screens }
     }
 }
 
-/// Refuses a route that the employee's role does not allow.
-async fn by_role(route: MatchedPath, request: Request, next: Next) -> Response {
-    let is_allowed = match request.extensions().get::<Arc<Employee>>() {
+/// Refuses a route that the employee's role does not allow, and records the attempt.
+async fn by_role(State(page): State<Page>, route: MatchedPath, request: Request, next: Next) -> Response {
+    let employee = request.extensions().get::<Arc<Employee>>();
+    let is_allowed = match employee {
         Some(employee) => roles::allows(employee.role, request.method(), route.as_str()),
         None => roles::PUBLIC.contains(&route.as_str()),
     };
-    if is_allowed { next.run(request).await } else { notice(StatusCode::FORBIDDEN, "staff-forbidden") }
+    if is_allowed {
+        return next.run(request).await;
+    }
+    if let Some(employee) = employee {
+        let attempt = AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
+        let client = page.client().afresh().acting_for(Some(employee.login.clone()));
+        // The answer is the same if the attempt can't be recorded.
+        let _ = client.call(attempt).await;
+    }
+    notice(StatusCode::FORBIDDEN, "staff-forbidden")
 }
 
 async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> Response {

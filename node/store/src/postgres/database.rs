@@ -240,15 +240,58 @@ impl Database {
     pub fn put_company_rows(&self, rows: &[(&str, i64, &[u8])]) -> Result<Vec<bool>, DatabaseError> {
         let (mut names, mut versions, mut values) = (Vec::new(), Vec::new(), Vec::new());
         for (name, former, value) in rows {
-            let (blinded, version) = (self.secret.blind(name), former + 1);
-            let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
-            values.push(self.secret.seal("company", &format!("{blinded}/{version}"), &plain));
+            let version = former + 1;
+            let (blinded, sealed) = seal_company_row(&self.secret, name, version, value);
+            values.push(sealed);
             names.push(blinded);
             versions.push(version);
         }
         let written = self.session().query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
         let written = written.iter().map(|row| row.try_get(0)).collect::<Result<BTreeSet<&str>, _>>()?;
         Ok(names.iter().map(|name| written.contains(name.as_str())).collect())
+    }
+
+    /// Seals the vaults, the settings and the shared rows under another secret, all at once. Afterwards this value
+    /// opens nothing. Returns `false`, and changes nothing, if a shard has a writer or gets one meanwhile.
+    pub fn replace_secret(&self, new: &Secret) -> Result<bool, DatabaseError> {
+        let shards = self.shards()?;
+        if shards.iter().any(|row| row.writer.is_some()) {
+            return Ok(false);
+        }
+        let numbers = Vec::from_iter(shards.iter().map(|row| i32::from(row.shard)));
+        let positions = Vec::from_iter(shards.iter().map(|row| row.position));
+        let mut vaults = Vec::new();
+        let mut settings = Vec::new();
+        for row in &shards {
+            vaults.push(new.seal("vault", &row.shard.to_string(), &self.vault(row.shard)?));
+            settings.push(new.seal("settings", &row.shard.to_string(), &self.settings(row.shard)?));
+        }
+
+        let mut known = BTreeMap::new();
+        let mut former_names = Vec::new();
+        let mut names = Vec::new();
+        let mut values = Vec::new();
+        loop {
+            let page = self.company_rows(&known)?;
+            if page.is_empty() {
+                break;
+            }
+            for row in page {
+                let (name, value) = seal_company_row(new, &row.name, row.version, &row.value);
+                former_names.push(self.secret.blind(&row.name));
+                names.push(name);
+                values.push(value);
+                if known.insert(row.name, row.version).is_some() {
+                    return Ok(false);
+                }
+            }
+        }
+
+        let version: i64 = known.values().sum();
+        let proof = new.seal("proof", "", &[]);
+        let parameters: Parameters<'_> =
+            &[&numbers, &positions, &vaults, &settings, &version, &former_names, &names, &values, &proof];
+        Ok(!self.session().query(schema::REPLACE_SECRET, parameters)?.is_empty())
     }
 
     /// How the leader replicates.
@@ -314,6 +357,14 @@ impl Database {
     fn session(&self) -> MutexGuard<'_, Session> {
         self.session.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// The blinded name and the sealed value of a shared row.
+fn seal_company_row(secret: &Secret, name: &str, version: i64, value: &[u8]) -> (String, Vec<u8>) {
+    let blinded = secret.blind(name);
+    let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
+    let sealed = secret.seal("company", &format!("{blinded}/{version}"), &plain);
+    (blinded, sealed)
 }
 
 /// A position that no shard has reached: the microseconds since 1970. No shard commits a million times a second.

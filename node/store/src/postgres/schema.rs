@@ -112,6 +112,21 @@ pub(super) const PUT_COMPANY: &str = "
         WHERE c.name = x.name AND c.version = x.version - 1 RETURNING c.name)
     SELECT name FROM added UNION ALL SELECT name FROM changed";
 
+/// Replaces all that the secret seals, unless a shard has moved on from the positions `$2` or the shared rows from the
+/// version `$5`. The positions grow, so that a takeover which has begun misses.
+pub(super) const REPLACE_SECRET: &str = "
+    WITH locked AS (SELECT shard, position FROM allod_store.shard FOR UPDATE),
+    idle AS (
+        SELECT FROM (SELECT coalesce(array_agg(position ORDER BY shard), '{}') AS positions FROM locked) x
+        WHERE positions = $2::bigint[] AND (SELECT coalesce(sum(version), 0) FROM allod_store.company)::bigint = $5),
+    shards AS (
+        UPDATE allod_store.shard s SET vault = x.vault, settings = x.settings, notice = NULL, position = s.position + 1
+        FROM idle, unnest($1::int[], $3::bytea[], $4::bytea[]) x(shard, vault, settings) WHERE s.shard = x.shard),
+    shared AS (
+        UPDATE allod_store.company c SET name = x.name, value = x.value
+        FROM idle, unnest($6::text[], $7::text[], $8::bytea[]) x(former, name, value) WHERE c.name = x.former)
+    UPDATE allod_store.format SET proof = $9 FROM idle RETURNING version";
+
 /// A role without `pg_monitor` sees the replicas, but not how they follow.
 pub(super) const REPLICAS: &str = "
     SELECT count(*), count(*) FILTER (WHERE sync_state IN ('sync', 'quorum')),

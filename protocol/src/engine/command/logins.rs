@@ -45,6 +45,7 @@ impl Live {
         // Saying that the words differ removes a pairing together with its labels.
         let may_change_labels = role == Role::Owner || matches!(command, AnyCommand::Confirm { .. });
         let deed = deed_of(&command);
+        let subject = subject_of(tx, &command);
         let written_before = tx.written();
 
         self.command(tx, ticket, command)?;
@@ -54,7 +55,7 @@ impl Live {
         }
         let is_unnoted_change = tx.written() != written_before && tx.audit.lines.is_empty();
         if is_unnoted_change && let Some(deed) = deed {
-            note_change(tx, deed)?;
+            note_change(tx, deed, subject.as_ref())?;
         }
         Ok(())
     }
@@ -87,8 +88,18 @@ fn deed_of(command: &AnyCommand) -> Option<Deed> {
     }
 }
 
+/// What the line of this command's changes names: the record that it gives, such as `invoice/2027-14`, or its
+/// operation.
+fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
+    match command {
+        AnyCommand::Give { items, .. } => items.first().map(|item| item.path.record.to_string()),
+        _ if deed_of(command) == Some(Deed::Changed) => tx.audit.actor.as_ref()?.operation.map(str::to_owned),
+        _ => None,
+    }
+}
+
 /// Notes a change for each customer whose rows or records the step wrote, or else as one that concerns nobody.
-fn note_change(tx: &mut Tx<'_>, deed: Deed) -> StoreResult<()> {
+fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreResult<()> {
     // The keys of a customer's rows begin with the id of the relationship.
     let beginnings: BTreeSet<_> =
         tx.written_keys().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))).collect();
@@ -105,10 +116,10 @@ fn note_change(tx: &mut Tx<'_>, deed: Deed) -> StoreResult<()> {
     }
 
     if customers.is_empty() {
-        audit::note_deed(tx, audit::NOBODY, deed);
+        audit::note(tx, audit::NOBODY, deed, None, subject);
     }
     for customer in customers {
-        audit::note_deed(tx, customer, deed);
+        audit::note(tx, customer, deed, None, subject);
     }
     Ok(())
 }

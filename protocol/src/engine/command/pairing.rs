@@ -55,10 +55,12 @@ impl Live {
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.code()?;
         let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
-        let (mut markets, still) = (Scanned::Code(code.clone()).named_markets(), markets::ours(tx)?);
-        markets.retain(|url| still.iter().any(|market| market.url == *url));
+        let still = markets::ours(tx)?;
+        let named = Scanned::Code(code.clone()).named_markets().into_iter();
+        let (markets, lost_markets) = named.partition(|url| still.iter().any(|market| market.url == *url));
         Ok(CodeView {
             markets,
+            lost_markets,
             id: row.id,
             text: code.to_text(),
             made: row.made,

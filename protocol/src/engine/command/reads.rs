@@ -12,11 +12,11 @@ use crate::{
         path::{FieldName, FieldPath, Path},
         refusal::Refusal,
     },
-    peer::{case::Case, concern::Noted, log, relationship::Relationship},
+    peer::{case::Case, concern::Noted, log, petname, relationship::Relationship},
     sharing::{
         audit,
         grant::{self, Grant},
-        reading::{self, ReadOutcome},
+        reading::{self, ReadOutcome, overlap},
     },
     step::{
         command::{self, Command, Concern, FieldView, Page, PeerState, Ticket, Why},
@@ -56,7 +56,13 @@ impl Live {
             }
             return Ok(());
         }
-        match self.get_from(tx, ticket, &paths, &peer, &why) {
+        let outcome = self.get_from(tx, ticket, &paths, &peer, &why);
+        if let Err(StepError::Refused(Refusal::LeaseOver { .. })) = outcome
+            && let Some(until) = relationship.doubts.paused_until
+        {
+            return Err(Refusal::LenderPaused { peer, until }.into());
+        }
+        match outcome {
             Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. })) if self.sessions.is_live(id) => {
                 match Noted::of(tx, id)?.clock {
                     Some(Concern::ClockAhead { minutes } | Concern::ClockBehind { minutes }) => {
@@ -96,18 +102,29 @@ impl Live {
         peer: &str,
         why: &Why,
     ) -> StepResult<Option<Vec<FieldView>>> {
+        // The cache knows petnames, but not who chose them.
+        if petname::looks_like_number(peer) {
+            return Ok(None);
+        }
         let Some(known) = self.cache.peer(tx, peer)? else { return Ok(None) };
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
         }
         let heard = self.sessions.time_at_least(known.id, tx.now.running);
         let mut readings = Vec::with_capacity(paths.len());
+        let mut sources = Vec::new();
         for path in paths {
             let Path::Field(path) = path else { return Ok(None) };
             let Some(reading) = self.cache.read(tx, known.id, path, why.purpose.as_ref(), heard)? else {
                 return Ok(None);
             };
+            if paths.len() > 1 {
+                sources.push((path, reading.grant));
+            }
             readings.push(reading);
+        }
+        if !overlap::from_several_loans(&sources).is_empty() {
+            return Ok(None);
         }
         for reading in &readings {
             self.uses.count(known.id, reading.grant, reading.selector, &why.reason, tx.now);
@@ -161,8 +178,14 @@ impl Live {
         let mut views: Vec<Option<FieldView>> = Vec::with_capacity(wanted.len());
         let mut live = Vec::new();
         let mut counted = Vec::new();
+        let mut sources = Vec::new();
         for path in &wanted {
-            match reading::read(tx, &relationship, path, why.purpose.as_ref(), heard)? {
+            let outcome = reading::read(tx, &relationship, path, why.purpose.as_ref(), heard)?;
+            // The fields of a whole record are chosen so that they make one address.
+            if paths.iter().any(|named| matches!(named, Path::Field(named) if named == path)) {
+                sources.push((path, outcome.grant()));
+            }
+            match outcome {
                 ReadOutcome::Value { view, grant, selector } => {
                     counted.push((grant, selector));
                     views.push(Some(*view));
@@ -173,12 +196,16 @@ impl Live {
                 }
             }
         }
+        overlap::require_whole(tx, &relationship, &sources)?;
         if live.is_empty() {
             for (grant, selector) in counted {
                 self.uses.count(relationship.id, grant, selector, &why.reason, tx.now);
             }
             tx.reply(ticket, Ok(command::Get::output(views.into_iter().flatten().collect())));
             return Ok(());
+        }
+        if let Some(until) = relationship.doubts.paused_until {
+            return Err(Refusal::LenderPaused { peer: peer.to_owned(), until }.into());
         }
         if !self.sessions.is_live(relationship.id) {
             return Err(Refusal::NoLiveAnswer { peer: peer.to_owned() }.into());

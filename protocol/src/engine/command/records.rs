@@ -137,7 +137,8 @@ impl Live {
             let because = self.withheld(&relationship);
             self.plan_post(tx, &relationship);
             let posting = Self::posting(&relationship, because);
-            let new = Telling { relationship: id, peer: relationship.petname, sequence, because, posting };
+            let new =
+                Telling { relationship: id, peer: relationship.petname, sequence, because, posting, recall: None };
             let entry = telling.entry(id).or_insert(new);
             entry.sequence = match (entry.sequence, sequence) {
                 (Some(one), Some(other)) => Some(one.max(other)),
@@ -156,6 +157,7 @@ impl Live {
             _ if relationship.is_contested_there() => Hindrance::Contested,
             (PeerState::Restored, None) => Hindrance::Suspended,
             _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
+            _ if relationship.is_paused_there() => Hindrance::PausedThere,
             _ => self.absence(relationship.id),
         }
     }

@@ -1,20 +1,24 @@
 //! Commands that end grants, or a whole relationship.
 
 use crate::{
-    engine::Live,
+    engine::{
+        Live,
+        waits::{Posting, Recalling, Telling},
+    },
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
-    peer::{backlog::Backlog, case::Case, log, relationship::Relationship},
+    peer::{about, backlog::Backlog, case::Case, log, relationship::Relationship},
     sharing::{
         delivery, give_back,
         grant::{self, Ended, Grant},
         grant_history,
         holding::drop_all,
+        recalls::{self, Recalls},
         recipients,
         revocation::{still_lent, take_back},
         suspended, usage,
     },
     step::{
-        command::{self, Command, Direction, PeerState, Purge, RevokedView, Ticket},
+        command::{self, Command, Direction, Hindrance, PeerState, Purge, RevokedView, Ticket},
         job::Announce,
         tx::{StepResult, Tx},
     },
@@ -67,6 +71,8 @@ impl Live {
             return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
         }
         let relationship = Relationship::named(tx, peer)?;
+        let is_swept = selectors.is_empty() && sweep(tx, &relationship)?;
+
         let mut revoked = Vec::new();
         let mut missed: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::with(tx, relationship.id)? {
@@ -92,10 +98,17 @@ impl Live {
                 revoked.push((grant, one));
             }
         }
+        let may_lack_loans = recalls::may_lack_loans(tx, &relationship)?;
         if let Some(selector) = missed.first() {
+            if may_lack_loans {
+                return Err(Refusal::LoansUnlisted { peer: peer.to_owned() }.into());
+            }
             return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: selector.to_string() }.into());
         }
-        if revoked.is_empty() && selectors.is_empty() {
+
+        // A copy of a home learns that it is old only from the peer. Without a session, the sweep has to go out.
+        let lists_all = !may_lack_loans && self.sessions.is_live(relationship.id);
+        if revoked.is_empty() && (lists_all || !is_swept) {
             return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: String::new() }.into());
         }
         self.revoked(tx, ticket, &relationship, revoked)
@@ -144,9 +157,30 @@ impl Live {
             lease_until,
             downloaded,
         });
-        let telling = vec![self.telling_newest(tx, relationship)?];
+        let telling = vec![self.telling_of_end(tx, relationship)?];
         self.waits.tell(tx, ticket, answer, telling);
         Ok(())
+    }
+
+    /// The delivery that the reply to a revocation waits for, by the log or by a recall.
+    fn telling_of_end(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Telling> {
+        let mut telling = self.telling_newest(tx, peer)?;
+        if !recalls::is_open(tx, peer)? {
+            return Ok(telling);
+        }
+
+        if recalls::may_lack_loans(tx, peer)? {
+            // The log can't speak for the loans of another copy, and its newest entry may be acknowledged already.
+            telling.sequence = None;
+            telling.posting = Posting::No;
+        }
+        let is_away = matches!(telling.because, Hindrance::Offline | Hindrance::Unrecognised | Hindrance::Market);
+        let has_market = telling.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
+        telling.recall = Some(Recalling {
+            posting: if has_market { Posting::Awaited } else { Posting::No },
+            awaits_receipt: telling.sequence.is_none() && (!is_away || peer.doubts.objection.is_some()),
+        });
+        Ok(telling)
     }
 
     /// Ends a relationship: revokes all that we lent, drops all that we hold, and tells the peer.
@@ -168,6 +202,7 @@ impl Live {
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }
+        sweep(tx, &relationship)?;
         let mut revoked = Vec::new();
         let at = tx.wall();
         for mut grant in Grant::open_with(tx, relationship.id)? {
@@ -187,15 +222,24 @@ impl Live {
         }
         Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
-        let sequence = log::append(tx, &relationship, &Closed {}, None)?;
+        log::append(tx, &relationship, &Closed {}, None)?;
         self.press_end(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
         crate::exchanges::rights::parcel::release(tx, &relationship)?;
         crate::exchanges::wishes::closed(tx, &relationship)?;
         crate::exchanges::devices::blocked_here(tx, &relationship)?;
-        let telling = vec![self.telling(&relationship, sequence)];
+        let telling = vec![self.telling_of_end(tx, &relationship)?];
         self.waits.tell(tx, ticket, command::Forget::output(revoked), telling);
         Ok(())
     }
+}
+
+/// Has a person's loans end that this copy of her home does not know. Returns whether it did.
+fn sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
+    if peer.state == PeerState::Pending || about::is_companys(tx)? {
+        return Ok(false);
+    }
+    Recalls::add_sweep(tx, peer)?;
+    Ok(true)
 }

@@ -227,7 +227,6 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     };
     let notes = UseNotes(vec![UseNote::default(), UseNote { reason: "order 7".to_owned(), kept: true }]);
     peer.claims(&mut ours, &with(&Body::Used(Used { lines: vec![line(id()), line(grant)] }), &notes), None).unwrap();
-    let row = relationship(&mut ours, &peer);
-    let used = ours.sees(|tx| crate::sharing::usage::list(tx, &row, None).unwrap());
+    let used = ours.does(view::Used { peer: None, since: None, page: Page::ALL }).unwrap().unwrap().items;
     assert_eq!((used[0].reason.as_deref(), used[0].kept), (Some("order 7"), true));
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::GrantId,
+        id::{GrantId, RelationshipId},
         limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_LOANS_MAX_BYTES, SELECTORS_MAX},
         path::{FieldPath, Selector},
         purpose::Purpose,
@@ -13,9 +13,14 @@ use crate::{
     },
     peer::{case::Case, petname::is_petname, relationship::Relationship},
     record,
-    sharing::grant::Grant,
-    step::{command::NodeKind, store::StoreResult, tx::Tx},
-    wire::extras::WithinLimits,
+    sharing::{grant::Grant, status::Evidence},
+    step::{
+        command::{Delivery, NodeKind},
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+    wire::extras::{UndeliveredLoan, WithinLimits},
 };
 
 /// The fields of `contact/me` that are shown. The list is fixed, so that nothing sensitive is copied to a phone.
@@ -60,7 +65,7 @@ pub struct Detail {
     pub at: Timestamp,
 }
 
-/// An active loan of that device.
+/// A loan of that device that is active, or whose holder has not heard of its end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Loan {
     pub grant: GrantId,
@@ -74,21 +79,42 @@ pub struct Loan {
 impl Coded for Loan {}
 
 impl DeviceState {
-    /// The state of this device.
-    pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<Self> {
+    /// The state of this device, and which of its loans have not reached their holders.
+    pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<(Self, Vec<UndeliveredLoan>)> {
         let mut state = Self { details: details(tx)?, ..Self::default() };
+        let mut undelivered = Vec::new();
         let mut size_bytes = 0;
-        for (holder, grant) in lent(tx)? {
-            let (selectors, until) = (grant.selectors_at(&grant.live_selectors()), grant.not_after);
-            let loan = Loan { grant: grant.id, peer: holder.petname, selectors, purpose: grant.purpose, until };
+        for (holder, grant) in untold(tx)?.into_iter().chain(lent(tx)?) {
+            let evidence = Evidence::of(tx, &holder)?;
+            let is_taken_back = grant.ended.is_some();
+            // What was taken back stays listed for as long as the holder may read it.
+            let is_untold = evidence.is_untold(&grant, tx.wall());
+            let shown = grant.selectors.iter().filter(|lent| lent.taken_back.is_none() || is_untold && !lent.purged);
+            let loan = Loan {
+                grant: grant.id,
+                peer: holder.petname,
+                selectors: shown.map(|lent| lent.selector.clone()).collect(),
+                purpose: grant.purpose.clone(),
+                until: grant.not_after,
+            };
+
             size_bytes += loan.encoded_bytes();
-            if size_bytes <= DEVICE_LOANS_MAX_BYTES {
-                state.loans.push(loan);
-            } else {
+            if size_bytes > DEVICE_LOANS_MAX_BYTES {
                 state.unlisted += 1;
+                continue;
+            }
+            state.loans.push(loan);
+
+            let delivery = evidence.of_grant(tx, &grant)?;
+            if delivery < Delivery::Delivered {
+                undelivered.push(UndeliveredLoan {
+                    grant: grant.id,
+                    is_taken_back,
+                    is_kept: delivery == Delivery::Kept,
+                });
             }
         }
-        Ok(state)
+        Ok((state, undelivered))
     }
 }
 
@@ -135,4 +161,20 @@ pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
     }
     lent.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
     Ok(lent)
+}
+
+/// Our loans that were taken back, and whose holders have not heard that.
+fn untold(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
+    let mut untold = Vec::new();
+    for key in tx.keys(&Key::table(Table::Recalls))? {
+        let id = RelationshipId::from_bytes(key.sixteen(0));
+        let evidence = Evidence::of(tx, &Relationship::load(tx, id)?)?;
+        for grant in Grant::with(tx, id)? {
+            if grant.ended.is_some() && evidence.is_untold(&grant, tx.wall()) {
+                untold.push((Relationship::load(tx, id)?, grant));
+            }
+        }
+    }
+    untold.retain(|(holder, _)| holder.their_profile.kind != NodeKind::Agent);
+    Ok(untold)
 }

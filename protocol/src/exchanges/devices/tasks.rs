@@ -14,12 +14,13 @@ use crate::{
     peer::{about, arrival::Arrival, capabilities::unless_too_old, log, relationship::Relationship},
     record,
     step::{
-        command::{NodeKind, PeerState},
+        command::{Delivery, NodeKind, PeerState},
         store::StoreResult,
         table::Key,
         task::Task,
         tx::{StepResult, Tx},
     },
+    wire::extras::{Extras, UndeliveredLoans},
 };
 
 /// Marks the peer with this name as a device. It must come before our person confirms the six words.
@@ -86,11 +87,17 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, mut row: DeviceRow, state: LinkSta
         tx.put(&Key::device(peer.id), &row);
     }
     if state == LinkState::Linked {
-        let payload = Zeroizing::new(DeviceState::ours(tx)?.encode());
-        let digest = sha256(&[&payload]);
+        let (ours, undelivered) = DeviceState::ours(tx)?;
+        let payload = Zeroizing::new(ours.encode());
+        let extras = if undelivered.is_empty() {
+            Extras::default()
+        } else {
+            Extras::default().with(&UndeliveredLoans(undelivered))
+        };
+        let digest = sha256(&[&payload, &extras.behind(Vec::new())]);
         if row.sent.is_none_or(|(sent, _)| sent != digest) {
             row.withdraw(tx, peer);
-            let sequence = unless_too_old(log::append(tx, peer, &DeviceEntry::State, Some(&payload)))?;
+            let sequence = unless_too_old(log::append_with(tx, peer, &DeviceEntry::State, &extras, Some(&payload)))?;
             row.sent = sequence.map(|sequence| (digest, sequence));
             tx.put(&Key::device(peer.id), &row);
         }
@@ -107,11 +114,23 @@ pub struct DeviceView {
     /// Whether our side ended the link.
     pub is_blocked_here: bool,
     pub last_seen: Option<Timestamp>,
-    /// Its loans that have not reached their end, each with whether we have asked it to take that one back.
-    pub loans: Vec<(Loan, bool)>,
+    /// Its loans that their holders may still read.
+    pub loans: Vec<DeviceLoan>,
     pub unlisted: u32,
     /// Its details that we lack, or that differ and were written later there, each with our value.
     pub newer: Vec<(Detail, Option<String>)>,
+}
+
+/// A loan of another device.
+#[derive(Debug)]
+pub struct DeviceLoan {
+    pub loan: Loan,
+    /// Whether we have asked the device to take it back.
+    pub is_requested: bool,
+    /// Whether the device has taken it back. The holder has not heard that yet.
+    pub is_taken_back: bool,
+    /// How far the loan has come, or else its end, when the device last said.
+    pub delivery: Delivery,
 }
 
 /// Lists the devices, with the blocked ones.
@@ -129,8 +148,17 @@ impl Task for List {
             let DeviceState { details, mut loans, unlisted } = shown.unwrap_or_default();
             loans.retain(|loan| loan.until.is_none_or(|until| tx.wall() < until));
             let with_request = |loan: Loan| {
-                let is_requested = row.requested.contains(&loan.grant);
-                (loan, is_requested)
+                let undelivered = row.undelivered.iter().find(|one| one.grant == loan.grant);
+                DeviceLoan {
+                    is_requested: row.requested.contains(&loan.grant),
+                    is_taken_back: undelivered.is_some_and(|one| one.is_taken_back),
+                    delivery: match undelivered {
+                        Some(one) if one.is_kept => Delivery::Kept,
+                        Some(_) => Delivery::Queued,
+                        None => Delivery::Delivered,
+                    },
+                    loan,
+                }
             };
             views.push(DeviceView {
                 id: peer.id,

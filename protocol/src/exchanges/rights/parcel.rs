@@ -17,7 +17,6 @@ use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
-        limits::RESTORE_PAUSE,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -96,14 +95,9 @@ pub struct Parcel {
 
 impl Coded for Parcel {}
 
-/// Until when values are withheld from the peer, or `None` if they are not. [`Timestamp::NEVER`] means that waiting
-/// alone will not release them.
-pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
-    if peer.state != PeerState::Closed || peer.frozen.is_some() {
-        return Ok((!peer.gets_values()).then_some(Timestamp::NEVER));
-    }
-    let pause = rows::restored_at(tx, peer.id)?.map(|at| at.after(RESTORE_PAUSE)).max(peer.doubts.paused_until);
-    Ok(pause.filter(|until| *until > tx.wall()))
+/// Whether values are withheld from the peer. A closed relationship still gets the answers to its requests.
+pub(crate) fn is_withheld(peer: &Relationship) -> bool {
+    if peer.state == PeerState::Closed { peer.frozen.is_some() || peer.is_doubted() } else { !peer.gets_values() }
 }
 
 /// Sends the parts that were held back from a peer, if it may have them now.
@@ -158,7 +152,7 @@ impl Parcel {
     }
 
     fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-        self.held_until = held_until(tx, peer)?;
+        self.held_until = is_withheld(peer).then_some(Timestamp::NEVER);
         if self.held_until.is_none()
             && let Some(part) = self.wanted.take()
         {

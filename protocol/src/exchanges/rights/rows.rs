@@ -8,7 +8,7 @@ use zeroize::Zeroize;
 
 use super::RequestId;
 use crate::{
-    model::{codec::Coded, id::RelationshipId, path::FieldPath, time::Timestamp},
+    model::{codec::Coded, id::RelationshipId, path::FieldPath},
     step::{
         job::Job,
         secret::StoredKey,
@@ -33,7 +33,7 @@ pub(crate) enum Slot {
 }
 
 impl Slot {
-    fn all(self, (peer, request): Of) -> Key {
+    pub(crate) fn all(self, (peer, request): Of) -> Key {
         Key::table(Table::Rights).and(peer.as_bytes()).and(request.as_bytes()).and(&[self as u8])
     }
 
@@ -59,13 +59,9 @@ pub(super) struct PartRow(#[serde(with = "serde_bytes")] pub(super) Vec<u8>);
 #[derive(Serialize, Deserialize)]
 pub(super) struct ArrivedRow(pub(super) Vec<FieldPath>);
 
-#[derive(Serialize, Deserialize)]
-struct RestoredRow(Timestamp);
-
 impl Coded for SecretRow {}
 impl Coded for PartRow {}
 impl Coded for ArrivedRow {}
-impl Coded for RestoredRow {}
 
 impl Drop for PartRow {
     fn drop(&mut self) {
@@ -80,14 +76,4 @@ pub(super) fn secret(tx: &Tx<'_>, of: Of) -> StoreResult<Option<XWingSecret>> {
 /// The fields that an answer has brought so far.
 pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> StoreResult<Vec<FieldPath>> {
     Ok(tx.scan_all::<ArrivedRow>(&Slot::Arrived.all(of))?.into_iter().flat_map(|(_, row)| row.0).collect())
-}
-
-/// Records that the peer of a closed relationship was restored from a backup. An open relationship has its own pause
-/// for that.
-pub(crate) fn note_restore(tx: &mut Tx<'_>, peer: RelationshipId) {
-    tx.put(&Key::table(Table::Rights).and(peer.as_bytes()), &RestoredRow(tx.wall()));
-}
-
-pub(super) fn restored_at(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
-    Ok(tx.get::<RestoredRow>(&Key::table(Table::Rights).and(peer.as_bytes()))?.map(|row| row.0))
 }

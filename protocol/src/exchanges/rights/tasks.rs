@@ -13,7 +13,6 @@ use super::{
 use crate::{
     model::{
         codec::Coded,
-        limits::FORMER_KEYS_KEPT,
         path::{FieldName, Path, RecordId, RecordPath, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -29,6 +28,7 @@ use crate::{
         command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, Purge},
         secret::StoredKey,
         store::StoreResult,
+        table::Key,
         task::Task,
         tx::{StepError, StepResult, Tx},
     },
@@ -51,7 +51,7 @@ pub struct View {
 
 /// Whether a peer is frozen or was restored recently.
 pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
+    let is_restored = peer.state == PeerState::Closed && tx.has(&Key::former_keys(peer.id))?;
     Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
 }
 

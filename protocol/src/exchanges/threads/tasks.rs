@@ -1,6 +1,6 @@
 //! Writing a message, reading threads, and muting.
 
-use super::{KIND, Message, MessageState, RECENT_MAX, Said, Thread};
+use super::{KIND, Message, MessageState, Thread};
 use crate::{
     model::{
         audit::Deed,
@@ -10,9 +10,9 @@ use crate::{
         time::Timestamp,
     },
     peer::{about, chosen::Chosen, log, petname::EVERYBODY, relationship::Relationship},
-    sharing::audit,
+    sharing::{audit, status::Evidence},
     step::{
-        command::{Listing, Page},
+        command::{Delivery, Listing, Page, PeerState},
         table::{Key, Table},
         task::Task,
         tx::{StepResult, Tx},
@@ -43,16 +43,20 @@ impl Task for Write {
         if thread.sent >= MESSAGES_SENT_A_DAY {
             return Err(Refusal::TooManyMessages { peer: peer.petname, most: MESSAGES_SENT_A_DAY.into() }.into());
         }
-        if thread.waiting(tx, &peer)?.len() >= MESSAGES_WAITING_MAX {
+        let is_paused = peer.is_doubted();
+        let waiting = if is_paused { thread.unsent.len() } else { thread.waiting(tx, &peer)?.len() };
+        if waiting >= MESSAGES_WAITING_MAX {
             return Err(Refusal::MessagesWait { peer: peer.petname, most: MESSAGES_WAITING_MAX as u64 }.into());
         }
-        let (sequence, number) = (log::append(tx, &peer, &Said {}, Some(text.as_bytes()))?, thread.last + 1);
-        if thread.recent.len() == RECENT_MAX {
-            thread.recent.remove(0);
+
+        let number = thread.last + 1;
+        let mut message = Message { number, at: tx.wall(), state: MessageState::Waiting, text, sent_in: None };
+        if is_paused {
+            thread.unsent.push(number);
+            tx.touch(peer.id);
+        } else {
+            thread.send(tx, &peer, &mut message)?;
         }
-        thread.recent.push((sequence, number));
-        thread.sent += 1;
-        let message = Message { number, at: tx.wall(), state: MessageState::Waiting, text };
         thread.add(tx, peer.id, &message)?;
         Ok(number)
     }
@@ -113,11 +117,26 @@ impl Task for Show {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ThreadPage> {
         let peer = Relationship::named(tx, &self.peer)?;
         let thread = Thread::of(tx, peer.id)?;
-        let (waiting, after) = (thread.waiting(tx, &peer)?, self.before.map(|number| Key::message(peer.id, number)));
+        let evidence = Evidence::of(tx, &peer)?;
+        let own = log::own(tx, &peer)?.log;
+        let state_of_waiting = |number: u64| {
+            let sent = thread.recent.iter().find(|(_, sent)| *sent == number);
+            match sent.map(|(sequence, _)| evidence.of_entry((own, *sequence))) {
+                Some(Delivery::Queued) => MessageState::Waiting,
+                Some(Delivery::Kept) => MessageState::Kept,
+                None if thread.unsent.contains(&number) && peer.state == PeerState::Closed => {
+                    MessageState::NotDelivered
+                }
+                None if thread.unsent.contains(&number) => MessageState::Waiting,
+                _ => MessageState::Delivered,
+            }
+        };
+
+        let after = self.before.map(|number| Key::message(peer.id, number));
         let rows = tx.scan::<Message>(&Key::messages_of(peer.id), after.as_ref(), self.limit.saturating_add(1))?;
         let messages = rows.into_iter().map(|(_, mut message)| {
-            if message.state == MessageState::Waiting && waiting.iter().all(|(_, number)| *number != message.number) {
-                message.state = MessageState::Delivered;
+            if message.state == MessageState::Waiting {
+                message.state = state_of_waiting(message.number);
             }
             message
         });

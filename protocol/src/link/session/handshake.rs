@@ -203,6 +203,7 @@ impl Sessions {
             sent: 0,
             had: 0,
             has_peer_position: false,
+            is_pause_over: false,
             renew_every: None,
             lacks_head: false,
             renewed: running,

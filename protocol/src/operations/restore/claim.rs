@@ -3,14 +3,19 @@
 //! A thief of the backup can make the same claim, so these rules apply:
 //!
 //! - While the peer is connected under the current keys, an offer is ignored.
-//! - A very old backup, or one restore too many, waits for our user's approval.
-//! - After an offer is accepted, the peer gets no values for 72 hours, unless our user approves or the domain that
-//!   it had proven names the key of this restore ([`restore_key`]).
+//! - A very old backup, or one restore too many, waits for our user's approval. So does any restore that the peer's
+//!   domain does not confirm, once it has confirmed one ([`restore_key`]).
+//! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its domain confirms the
+//!   restore. It gets no values, its entries wait, and its word confirms nothing. Only its recalls act.
+//! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live key.
 //! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
 
-use super::former_keys::{FormerHome, FormerKeys};
+use super::{
+    beginning::{self, Beginning},
+    former_keys::{FormerHome, FormerKeys},
+};
 use crate::{
-    exchanges::rights,
+    exchanges::{rights, threads},
     model::{
         limits::{BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX, RIVAL_TOLD_EVERY},
         refusal::Refusal,
@@ -28,12 +33,11 @@ use crate::{
     step::{
         command::PeerState,
         store::StoreResult,
-        tx::{StepResult, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::{
         body::Acknowledged,
         doubt::{Doubt, Objection},
-        header::WireEntry,
         session::Offer,
     },
 };
@@ -42,6 +46,7 @@ pub(crate) struct Admitted {
     former: FormerKeys,
     replaces: FormerHome,
     by_our_person: bool,
+    restore_key: Option<[u8; 32]>,
 }
 
 /// Decides on the offer of a new log, given its first entry. An offer that needs approval is recorded for our user.
@@ -49,10 +54,10 @@ pub(crate) fn judge(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     offer: &Offer,
-    first: &WireEntry,
+    first: &Beginning,
     is_connected: bool,
 ) -> StepResult<Result<Admitted, Objection>> {
-    let named = log::acknowledged_by_first(relationship, offer, first)?;
+    let named = first.acknowledged;
     let is_contested = relationship.is_contested();
     if is_connected && !is_contested {
         return Ok(Err(Objection::InUse));
@@ -73,12 +78,40 @@ pub(crate) fn judge(
     // A closed relationship lends nothing, and the restored side has to learn that it is closed.
     let is_too_old = tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
     let by_our_person = relationship.doubts.waiting.is_some_and(|known| known.log == offer.log && known.is_accepted);
-    if (is_contested || is_too_often || is_too_old) && !by_our_person {
+    let follows_another = !former.homes.is_empty();
+    let needs_yes = is_contested || is_too_often || is_too_old;
+    if !by_our_person && (needs_yes || restore_key::holds_back(tx, relationship, follows_another, first.restore_key)?) {
         let waiting = WaitingOffer { log: offer.log, backup_at, last_offered: tx.wall(), is_accepted: false };
         note_waiting(tx, relationship, waiting);
         return Ok(Err(Objection::NeedsYes));
     }
-    Ok(Ok(Admitted { former, replaces: FormerHome::of(relationship, tx.wall()), by_our_person }))
+    let replaces = FormerHome::of(relationship, tx.wall());
+    Ok(Ok(Admitted { former, replaces, by_our_person, restore_key: first.restore_key }))
+}
+
+/// Decides on an offer while we are restored ourselves. It is always taken, and `None` means that no pause follows.
+///
+/// `first` is `None` if our backup already had this log.
+pub(crate) fn judge_while_waiting(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    first: Option<&Beginning>,
+) -> StoreResult<Option<Admitted>> {
+    let is_believed = match first {
+        // The backups of earlier releases know no live key.
+        Some(first) => first.is_from_live_home || relationship.their_live.is_none(),
+        None => Incarnation::of(tx, relationship)?.is_none_or(|row| !row.was_doubted),
+    };
+    if is_believed {
+        return Ok(None);
+    }
+
+    Ok(Some(Admitted {
+        former: FormerKeys::default(),
+        replaces: FormerHome { sets: Vec::new(), ..FormerHome::of(relationship, tx.wall()) },
+        by_our_person: false,
+        restore_key: first.and_then(|first| first.restore_key),
+    }))
 }
 
 /// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an entry that is newer
@@ -115,19 +148,19 @@ impl Admitted {
         if relationship.is_contested() {
             // Our user chose between the claimants, so the others can't freeze the relationship again.
             self.former.expire(tx, relationship.id, Timestamp::NEVER);
-            relationship.state = if was_restored { PeerState::Restored } else { PeerState::Paired };
+            if relationship.state != PeerState::Closed {
+                relationship.state = if was_restored { PeerState::Restored } else { PeerState::Paired };
+            }
             relationship.frozen = None;
-        } else if relationship.state != PeerState::Closed {
+        } else {
             self.former.keep(tx, relationship.id, self.replaces);
             if !self.by_our_person {
                 relationship.doubts.rival_at = rival_at;
                 relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
             }
-        } else if !self.by_our_person {
-            rights::note_restore(tx, relationship.id);
         }
         relationship.save(tx);
-        restore_key::expect(tx, relationship, follows_another)
+        restore_key::expect(tx, relationship, follows_another, self.restore_key)
     }
 }
 
@@ -143,13 +176,15 @@ pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
 
 /// Ends the pause, if there is one. Returns whether there was.
 pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
-    if !is_open(relationship) || relationship.doubts.paused_until.take().is_none() {
+    if !relationship.may_be_told() || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
     }
     relationship.doubts.rival_at = None;
+    beginning::believe(tx, relationship)?;
     relationship.save(tx);
     say(tx, relationship, Doubt::Lifted)?;
     rights::parcel::release(tx, relationship)?;
+    threads::release(tx, relationship)?;
     if relationship.state == PeerState::Paired {
         watch_event::of_peer(tx, relationship, "resumed");
     }
@@ -158,7 +193,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResu
 
 /// Records that two nodes claim to be the peer: the connected one answered after another offered to replace it.
 pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if relationship.doubts.paused_until.is_some() {
+    if relationship.doubts.paused_until.is_some() && !restore_key::was_named_ahead(tx, relationship.id)? {
         // The connected node was itself just restored from a backup, so its claim is no better.
         return contest(tx, relationship);
     }
@@ -174,11 +209,12 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
 
 /// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which is genuine.
 pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if is_open(relationship) {
+    if relationship.may_be_told() {
         say(tx, relationship, Doubt::Contested)?;
         (relationship.doubts.paused_until, relationship.doubts.rival_at) = (None, None);
         let is_restored = relationship.state == PeerState::Restored;
         relationship.freeze(tx, if is_restored { Freeze::ContestedWhileRestored } else { Freeze::Contested });
+        tx.note(Note::Recall(relationship.id));
         announce(tx, relationship);
     }
     Ok(())
@@ -187,7 +223,7 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepR
 /// Handles the peer's reason for not serving our session.
 pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> StoreResult<()> {
     match (why, super::waits(tx, relationship)?) {
-        (Objection::Replaced, false) if is_open(relationship) => {
+        (Objection::Replaced, false) if relationship.may_be_told() => {
             relationship.doubts = Doubts::default();
             relationship.freeze(tx, Freeze::Replaced);
             announce(tx, relationship);
@@ -219,7 +255,7 @@ impl EntryHandler for Doubt {
     type Row = ();
     const LINES: Lines =
         &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
-    const AFTER_END: AfterEnd = AfterEnd::Ignored;
+    const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
@@ -229,6 +265,16 @@ impl EntryHandler for Doubt {
         let doubt = *said.body();
         peer.doubts.theirs = Some((doubt, tx.wall()));
         peer.save(tx);
+        match doubt {
+            // Our revocations no longer get through in the log.
+            Doubt::Paused { .. } | Doubt::Contested => tx.note(Note::Recall(peer.id)),
+            Doubt::Lifted => tx.note(Note::Believed(peer.id)),
+            Doubt::Rival => {}
+        }
+        if doubt == Doubt::Contested {
+            // The peer may still acknowledge our messages, but shows none of them.
+            threads::recall(tx, peer)?;
+        }
         if matches!(doubt, Doubt::Rival | Doubt::Contested) {
             announce(tx, peer);
         }

@@ -2,6 +2,7 @@
 //!
 //! They are kept for 30 days, only to detect that the peer's old home is still in use.
 
+use allod_crypto::CryptoRng;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -12,7 +13,7 @@ use crate::{
         time::Timestamp,
     },
     peer::relationship::{KeySet, PeerRef, Relationship},
-    step::{store::StoreResult, table::Key, tx::Tx},
+    step::{secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
     wire::body::Acknowledged,
 };
 
@@ -28,7 +29,7 @@ impl Coded for FormerKeys {}
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FormerHome {
-    /// One set, or two during a key rotation. The first is the one that our hellos used.
+    /// One set, or two during a key rotation. The first is the one that our hellos used. A restored home has none.
     pub(crate) sets: Vec<KeySet>,
     pub(crate) addresses: Vec<String>,
     pub(crate) until: Timestamp,
@@ -46,6 +47,13 @@ impl FormerHome {
 impl FormerKeys {
     pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::former_keys(id))?.unwrap_or_default())
+    }
+
+    /// Replaces all keys with random bytes, on the way into a backup.
+    pub(crate) fn blank_keys(&mut self, rng: &mut dyn CryptoRng) {
+        for set in self.homes.iter_mut().flat_map(|home| &mut home.sets) {
+            set.psk = StoredKey::random(rng);
+        }
     }
 
     /// The keys that a hello with this route and generation may be made with.

@@ -3,9 +3,13 @@
 //! A case that only one side knows either ends or is resent in ordinary entries. A statement can only end things or ask
 //! for what is lent anyway, so it does not have to be trusted.
 
-use super::giving::{Turn, is_left_to_the_owner};
+use super::{
+    beginning,
+    giving::{Turn, is_left_to_the_owner},
+};
 use crate::{
-    dispatch::{capability_entries, cases},
+    dispatch::cases,
+    exchanges::{rights, threads},
     model::id::GrantId,
     peer::{
         capabilities,
@@ -15,7 +19,7 @@ use crate::{
         relationship::Relationship,
         watch_event,
     },
-    sharing::{grant::Grant, grant_case::resend_values},
+    sharing::{grant::Grant, grant_case::resend_values, sweeps},
     step::{
         command::PeerState,
         store::StoreResult,
@@ -23,6 +27,8 @@ use crate::{
     },
     wire::{
         body::{Closed, Resumed},
+        extras::{BoxList, CounterList, Extras},
+        recall::SpentSweeps,
         statement::GRANT,
     },
 };
@@ -46,13 +52,15 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     // Our statement opens our new log, and lists what was open before the peer's statement ended anything.
     if begins {
         let statement = cases::statement(tx, relationship.id)?;
-        capability_entries::begin_log(tx, relationship, &statement)?;
+        beginning::write_answer(tx, relationship, &statement)?;
     }
     cases::resume(tx, relationship, said)?;
     if begins && relationship.state == PeerState::Closed {
         log::append(tx, relationship, &Closed {}, None)?;
     }
     if begins {
+        let erased_through = rights::last_erasure(tx, relationship.id)?;
+        threads::resend_lost(tx, relationship, erased_through)?;
         watch_event::of_peer(tx, relationship, "peer_restored");
     }
     if is_restored && !lends(tx, relationship)? && !is_left_to_the_owner(tx, relationship)? {
@@ -71,7 +79,8 @@ fn lends(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
 pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<Vec<Grant>> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
-    crate::exchanges::rights::parcel::release(tx, relationship)?;
+    rights::parcel::release(tx, relationship)?;
+    threads::release(tx, relationship)?;
     let mut going = Vec::new();
     for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.is_lending(tx.wall()) {
@@ -81,6 +90,25 @@ pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
     }
     watch_event::of_peer(tx, relationship, "resumed");
     Ok(going)
+}
+
+/// Takes the peer's new live key and boxes. Of a doubted peer, only boxes at the markets that we already use count.
+fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
+    if let Some(BoxList(mut boxes)) = extras.get() {
+        if peer.is_doubted() {
+            boxes.retain(|its| peer.boxes.access_to(&its.market).is_some());
+        }
+        peer.replace_their_boxes(boxes, tx.wall());
+    }
+
+    if !peer.is_doubted() {
+        beginning::believe(tx, peer)?;
+        if let Some(CounterList(counter)) = extras.get() {
+            peer.their_counter = counter;
+        }
+    }
+    peer.save(tx);
+    Ok(())
 }
 
 impl EntryHandler for Resumed {
@@ -94,6 +122,8 @@ impl EntryHandler for Resumed {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
+        sweeps::spend(tx, peer.id, &said.extras().get::<SpentSweeps>().unwrap_or_default().0)?;
+        follow_home(tx, peer, said.extras())?;
         resumed(tx, peer, said.body())?;
         if Turn::of(tx, peer)? == Turn::GoesOn {
             resume(tx, peer)?;

@@ -107,6 +107,28 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 }
 
 #[test]
+fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
+    let (mut company, mut first, mut second) = company();
+    let url = crate::model::market::MarketUrl::parse("market.example").unwrap();
+    let market = markets::Market { url, proxy: None, sells: Vec::new(), areas: Vec::new() };
+    does(&mut first, markets::Markets::Add(market));
+    company.spreads(&mut first, &mut second);
+    let counter = |shard: &mut Ours| {
+        let code = does(shard, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
+        crate::peer::pairing::invitation::read_invitation(&code.text).unwrap().named_boxes()
+    };
+    let before = [counter(&mut first), counter(&mut second)];
+
+    does(&mut first, code::ReplaceCodes);
+    company.spreads(&mut first, &mut second);
+
+    let after = [counter(&mut first), counter(&mut second)];
+    assert!(after[0] != before[0] && after[1] != before[1] && after[0] != after[1]);
+    company.spreads(&mut second, &mut first);
+    assert_eq!([counter(&mut first), counter(&mut second)], after);
+}
+
+#[test]
 fn all_shards_have_the_same_recipients() {
     let (mut company, mut first, mut second) = company();
     let dpd = command::Recipient::new("DPD".into(), "dpd.example".into(), vec!["contact/me/name".parse().unwrap()]);

@@ -51,8 +51,9 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
         let sides =
             former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
         for (log, next, last, key) in sides {
-            let mut previous = [0; 32];
-            for sequence in 1..next {
+            let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
+            let mut previous = start.previous;
+            for sequence in start.sequence..next {
                 if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
                     view.gaps.push((problem, place(log, sequence)));
                 }

@@ -6,9 +6,9 @@ use super::{access_among, check::verify_logs, entries_since, entry_cursor, grant
 use crate::{
     model::{id::RelationshipId, path::FieldPath, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
-    sharing::{ask::Ask, grant::Grant, usage},
+    sharing::{ask::Ask, grant::Grant},
     step::{
-        command::{self, AskDirection, AskView, Direction, EntryView, GrantView, Output, UsedView, VerifiedView},
+        command::{self, AskDirection, AskView, Direction, EntryView, GrantView, Output, VerifiedView},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -201,25 +201,6 @@ impl Stepwise for Asks {
     }
 }
 
-/// The uses since a time, or all.
-#[derive(Clone, Debug)]
-pub struct Used(pub Option<Timestamp>);
-
-impl Stepwise for Used {
-    type Item = Dated<UsedView>;
-    const FETCHED: &[Table] = &[Table::Grants, Table::EndedGrants];
-
-    fn leading(&self) -> &'static [Table] {
-        &[Table::UseReports]
-    }
-
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        let uses = usage::list(tx, peer, None)?.into_iter().enumerate().filter(|(_, used)| Some(used.at) >= self.0);
-        let id = peer.id.long();
-        Ok(uses.map(|(place, item)| Dated { at: item.at, cursor: format!("{id}:{place}"), item }).collect())
-    }
-}
-
 /// The entries since a time, or all.
 #[derive(Clone, Debug)]
 pub struct Log(pub Option<Timestamp>);
@@ -254,7 +235,7 @@ impl Stepwise for Latest {
     const READS_LOGS: bool = true;
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<EntryView>> {
-        latest(tx, std::slice::from_ref(peer), 0, self.0)
+        latest(tx, std::slice::from_ref(peer), 0, self.0, usize::MAX)
     }
 }
 

@@ -5,6 +5,7 @@ use crate::{
     model::{
         path::{FieldPath, Kind, Selector},
         refusal::Refusal,
+        time::Timestamp,
     },
     peer::{case::Case, relationship::Relationship},
     record,
@@ -100,7 +101,21 @@ impl Task for Preview {
     }
 }
 
-/// Reads a grant with its uses, and with its entries of both ways, oldest first.
+/// Reads one grant, whose id begins like this.
+#[derive(Debug)]
+pub struct OneGrant(pub String);
+
+impl Task for OneGrant {
+    type Output = GrantView;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<GrantView> {
+        let grant = Grant::named(tx, &self.0)?;
+        Ok(super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.0 })?)
+    }
+}
+
+/// Reads a grant with its entries of both ways and the uses in them, oldest first. Of the peer's log it reads only the
+/// last 64 KiB.
 #[derive(Debug)]
 pub struct GrantDetail {
     pub grant: String,
@@ -113,16 +128,29 @@ impl Task for GrantDetail {
         let grant = Grant::named(tx, &self.grant)?;
         let relationship = Relationship::load(tx, grant.relationship)?;
         let shown = super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
-        let mut entries = super::entries_of(tx, &relationship, |_, body| body.concerns(grant.id))?;
+
+        let mut entries = Vec::new();
+        let mut places = Vec::new();
+        for (log, direction, first) in super::latest::ours_and_their_end(tx, &relationship)? {
+            let found =
+                super::entries_of(tx, &relationship, (log, direction), first, |_, body| body.concerns(grant.id))?;
+            places.extend(found.iter().map(|entry| (log, entry.seq)));
+            entries.extend(found);
+        }
         entries.sort_by_key(|entry| entry.at);
-        Ok((shown, entries, usage::list(tx, &relationship, Some(grant.id))?))
+
+        let mut used = usage::listing::in_entries(tx, relationship.id, &places)?;
+        used.retain(|used| used.grant == shown.grant);
+        Ok((shown, entries, used))
     }
 }
 
-/// Lists the uses of grants, oldest first. The cursor is the number of lines to skip.
+/// Lists the uses of grants, one peer after the other. Each page is in the order of time.
 #[derive(Debug)]
 pub struct Used {
     pub peer: Option<String>,
+    /// With it, a page may be short or empty although more follow.
+    pub since: Option<Timestamp>,
     pub page: Page,
 }
 
@@ -130,16 +158,8 @@ impl Task for Used {
     type Output = Listing<UsedView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut all = Vec::new();
-        for relationship in &Relationship::named_or_all(tx, self.peer.as_deref())? {
-            all.extend(usage::list(tx, relationship, None)?);
-        }
-        all.sort_by_key(|used| used.at);
-        let start = self.page.after.and_then(|after| after.parse().ok()).unwrap_or(0);
-        let total = all.len();
-        let items = Vec::from_iter(all.into_iter().skip(start).take(self.page.limit));
-        let reached = start + items.len();
-        Ok(Listing { items, next: (reached < total).then(|| reached.to_string()) })
+        let peer = self.peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
+        Ok(usage::listing::page(tx, peer.map(|peer| peer.id), self.since, &self.page)?)
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A peer acknowledges in two places: in the unsigned `have` of each message, and in each entry that it signs.
 
-use super::{OwnLog, TheirLog, drop_payload, kept_header, own, their_entry_missing};
+use super::{OwnLog, TheirLog, drop_payload, kept_header, own, pruned};
 use crate::{
     model::id::LogId,
     peer::relationship::Relationship,
@@ -62,7 +62,11 @@ fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowle
         0 => [0; 32],
         sequence if sequence >= own.next => return Ok(false),
         sequence if sequence + 1 == own.next => own.last,
-        sequence => kept_header(tx, relationship.id.scope(own.log), sequence)?.ok_or_else(their_entry_missing)?.hash(),
+        sequence => match pruned::header(tx, relationship.id.scope(own.log), sequence)? {
+            Some(header) => header.hash(),
+            // We wrote an entry with this number, and can no longer compare it.
+            None => return Ok(true),
+        },
     };
     Ok(hash == said.hash)
 }

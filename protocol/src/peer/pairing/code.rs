@@ -8,9 +8,16 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::entrances::Entrance;
+use super::entrances::{self, Entrance};
 use crate::{
-    model::{address::dial_address, codec::Coded, id::CodeId, limits::CODES_MAX, refusal::Refusal, time::Timestamp},
+    model::{
+        address::{dial_address, multiaddr},
+        codec::Coded,
+        id::CodeId,
+        limits::CODES_MAX,
+        refusal::Refusal,
+        time::Timestamp,
+    },
     peer::{about, arrival::PlannedAsk},
     step::{
         command::CodeAt,
@@ -19,7 +26,7 @@ use crate::{
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         task::Task,
-        tx::{StepResult, Tx},
+        tx::{Note, StepResult, Tx},
     },
 };
 
@@ -70,16 +77,32 @@ impl CodeRow {
         if Self::in_use(tx)?.len() >= CODES_MAX {
             return Err(Refusal::TooManyCodes { most: CODES_MAX as u64 }.into());
         }
-        let key = SigningIdentity::random(tx.rng);
         let ways = match &at {
             CodeAt::Here => Entrance::ways(tx, own)?.0,
-            CodeAt::Shards(given) | CodeAt::Front(given) => {
-                let addresses = given.iter().filter_map(|address| dial_address(address)).collect();
-                Ways { addresses, ..Entrance::ways(tx, given)?.0 }
-            }
+            CodeAt::Shards(given) | CodeAt::Front(given) => Self::ways_to(tx, given)?,
         };
-        let ways = Some(ways).filter(|ways| !ways.is_empty());
-        let code = ways.and_then(|ways| CounterCode::new(key.public(), ways).ok()).ok_or(Refusal::NoAddress {})?;
+        Ok(Self::create(tx, ways, matches!(at, CodeAt::Front(_)), ask, app).ok_or(Refusal::NoAddress {})?)
+    }
+
+    /// These addresses, and the counter's boxes.
+    fn ways_to(tx: &mut Tx<'_>, given: &[String]) -> StoreResult<Ways> {
+        let addresses = given.iter().filter_map(|address| dial_address(address)).collect();
+        Ok(Ways { addresses, ..Entrance::ways(tx, given)?.0 })
+    }
+
+    /// Stores a code with a fresh key, unless it would name no way.
+    fn create(
+        tx: &mut Tx<'_>,
+        ways: Ways,
+        is_front: bool,
+        ask: Option<Box<PlannedAsk>>,
+        app: Option<String>,
+    ) -> Option<Self> {
+        if ways.is_empty() {
+            return None;
+        }
+        let key = SigningIdentity::random(tx.rng);
+        let code = CounterCode::new(key.public(), ways).ok()?;
         let row = Self {
             id: tx.invitation_tag(&code.name()).into(),
             raw: code.as_bytes().to_vec(),
@@ -87,11 +110,11 @@ impl CodeRow {
             made: tx.wall(),
             is_withdrawn: false,
             ask,
-            is_front: matches!(at, CodeAt::Front(_)),
+            is_front,
             app,
         };
         row.save(tx);
-        Ok(row)
+        Some(row)
     }
 
     fn save(&self, tx: &mut Tx<'_>) {
@@ -147,5 +170,35 @@ impl Task for RemoveCode {
         let row = CodeRow { is_withdrawn: true, ask: None, ..row };
         row.save(tx);
         Ok(row.id)
+    }
+}
+
+/// Makes all that an earlier backup holds of the counter useless. It withdraws every code, moves the counter of each
+/// shard to new boxes, and makes a new code for each old one, with the same ask, addresses and app.
+///
+/// Its output is each old id with the new one. A code that has no address gets none if we have no market.
+#[derive(Debug)]
+pub struct ReplaceCodes;
+
+impl Task for ReplaceCodes {
+    type Output = Vec<(CodeId, Option<CodeId>)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        if !about::is_companys(tx)? {
+            return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
+        }
+        entrances::move_counter(tx)?;
+
+        let mut replaced = Vec::new();
+        for mut old in CodeRow::in_use(tx)? {
+            let addresses = Vec::from_iter(old.code()?.addresses().iter().map(multiaddr));
+            let ways = CodeRow::ways_to(tx, &addresses)?;
+            let new = CodeRow::create(tx, ways, old.is_front, old.ask.take(), old.app.clone());
+            old.is_withdrawn = true;
+            old.save(tx);
+            replaced.push((old.id, new.map(|new| new.id)));
+        }
+        tx.note(Note::ProfileChanged);
+        Ok(replaced)
     }
 }

@@ -20,7 +20,7 @@ use crate::{
         address::dial_address,
         codec::Coded,
         id::InvitationId,
-        market::{MarketAccess, NamedBy},
+        market::{BoxAddress, MarketAccess, NamedBy},
         time::Timestamp,
     },
     peer::{
@@ -30,15 +30,16 @@ use crate::{
     step::{
         effect::Serves,
         secret::StoredKey,
-        shared,
+        shared::{self, Sort},
         store::StoreResult,
         table::{Key, Table},
-        tx::Tx,
+        task::Task,
+        tx::{Note, StepResult, Tx},
     },
 };
 
 /// The id under which a company's boxes are stored.
-const COUNTER: InvitationId = InvitationId::from_bytes([0; 16]);
+pub(crate) const COUNTER: InvitationId = InvitationId::from_bytes([0; 16]);
 
 /// The boxes of one invitation, or of the counter.
 #[derive(Serialize, Deserialize)]
@@ -128,6 +129,7 @@ impl Entrances {
             }
             entrance.shift(tx, id, &[], &entrance.open);
         }
+        provide_counter(tx)?;
         Ok(entrances)
     }
 
@@ -174,7 +176,82 @@ pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> StoreResult<()> {
         entrance.open.extend(before.iter().filter(is_sellers).cloned());
         entrance.save(tx, id, &before);
     }
+    provide_counter(tx)
+}
+
+/// Opens the counter of a company that has a market. Its customers find it there once their own boxes are gone.
+fn provide_counter(tx: &mut Tx<'_>) -> StoreResult<()> {
+    if about::is_companys(tx)? {
+        Entrance::ways(tx, &[])?;
+    }
     Ok(())
+}
+
+/// The boxes of this company's counter, in ascending order of market. Each shard has its own.
+pub(crate) fn counter_boxes(tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
+    let counter = tx.get::<Entrance>(&Key::pairing_boxes(COUNTER))?;
+    Ok(counter.map(|counter| boxes::addresses(&counter.seed.key(), &counter.open)).unwrap_or_default())
+}
+
+/// Lists the boxes of this company's counter, for the file at its domain.
+#[derive(Debug)]
+pub struct ListCounter;
+
+impl Task for ListCounter {
+    type Output = Vec<BoxAddress>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<BoxAddress>> {
+        Ok(counter_boxes(tx)?)
+    }
+}
+
+/// Changes whenever the company replaces its codes. Its shards share this, and not their seeds.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct Generation([u8; 16]);
+
+impl Coded for Generation {}
+
+impl Generation {
+    fn key() -> Key {
+        Key::meta("counter-generation")
+    }
+
+    fn of(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
+        tx.get(&Self::key())
+    }
+
+    /// Closes this shard's boxes of the counter and opens others, unless it has done so for this generation.
+    fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if Self::of(tx)?.as_ref() == Some(&self) {
+            return Ok(());
+        }
+        tx.put(&Self::key(), &self);
+        SHARED.changed(tx, "");
+        if let Some(mut entrance) = tx.get::<Entrance>(&Key::pairing_boxes(COUNTER))? {
+            entrance.close(tx, COUNTER);
+            entrance.seed = StoredKey::keep(&SecretKey::random(tx.rng));
+            entrance.save(tx, COUNTER, &[]);
+        }
+        Ok(())
+    }
+}
+
+/// Every shard moves its counter when one does.
+pub(crate) const SHARED: Sort = Sort {
+    word: "counter",
+    rank: 59,
+    ids: |tx| Ok(Vec::from_iter(Generation::of(tx)?.map(|_| String::new()))),
+    read: |tx, _| Ok(Generation::of(tx)?.map(|generation| generation.encode())),
+    adopt: |tx, _, bytes| {
+        shared::decode::<Generation>(bytes.ok_or(shared::UNREADABLE)?)?.begin(tx)?;
+        tx.note(Note::ProfileChanged);
+        Ok(())
+    },
+};
+
+/// Gives the counter's boxes a new seed. Whoever has the old one can read and close the old boxes.
+pub(super) fn move_counter(tx: &mut Tx<'_>) -> StoreResult<()> {
+    Generation(tx.random_bytes()).begin(tx)
 }
 
 /// Whether a known peer may call at the boxes of this invitation.

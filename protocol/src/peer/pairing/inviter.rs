@@ -152,7 +152,7 @@ impl Pairings {
                     return self.broken(tx, id);
                 }
                 let is_public = any_is_open_to_all(&profile.addresses) || any_is_open_to_all(&theirs.0.addresses);
-                let extras = extras.with_some(pairing.plan_boxes(tx, &rest, is_public)?);
+                let extras = extras.with_some(pairing.plan_boxes(tx, is_public)?);
                 let ours =
                     extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
                 let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);

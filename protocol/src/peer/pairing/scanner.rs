@@ -225,7 +225,7 @@ impl Pairings {
                         let (keys, rest) = take_keys(paired);
                         let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
                         let is_public = pairing.is_inviter_public || any_is_open_to_all(&profile.addresses);
-                        let boxes = pairing.plan_boxes(tx, &rest, is_public)?;
+                        let boxes = pairing.plan_boxes(tx, is_public)?;
                         let ours = Extras::of(proof.as_ref()).with_some(boxes).behind(profile.encode());
                         let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
                         pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };

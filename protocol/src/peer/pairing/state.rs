@@ -19,11 +19,12 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        boxes::{self, Boxes},
+        boxes::{self, Boxes, Usage},
         markets,
     },
     step::{
         command::{PairingStage, PairingView, Ticket},
+        secret::StoredKey,
         store::StoreResult,
         tx::Tx,
     },
@@ -92,6 +93,8 @@ pub(super) struct Pairing {
     pub(super) tries: Option<Box<Tries>>,
     /// The boxes that our profile listed, until the relationship's row holds them.
     pub(super) boxes: Boxes,
+    /// The seed that gave them.
+    pub(super) live_seed: Option<StoredKey>,
     /// Whether a choice of an offer began it.
     pub(super) by_offer: bool,
     pub(super) sas: Option<Sas>,
@@ -136,6 +139,7 @@ impl Pairing {
             fallback: None,
             tries: None,
             boxes: Boxes::default(),
+            live_seed: None,
             by_offer: false,
             sas: None,
             ended: None,
@@ -147,12 +151,7 @@ impl Pairing {
 
     /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public` says whether
     /// everybody can dial one of the two sides.
-    pub(super) fn plan_boxes(
-        &mut self,
-        tx: &Tx<'_>,
-        paired: &PairedRest,
-        is_public: bool,
-    ) -> StoreResult<Option<BoxList>> {
+    pub(super) fn plan_boxes(&mut self, tx: &mut Tx<'_>, is_public: bool) -> StoreResult<Option<BoxList>> {
         let ours = markets::ours(tx)?;
         // Only the side on which a person saw these markets takes them up: who scanned a code, or who chose an offer.
         if (self.role == Role::Scanner) != self.by_offer {
@@ -161,8 +160,9 @@ impl Pairing {
         if !is_public || self.link.is_some_and(Link::is_through_market) {
             self.boxes.need(&ours);
         }
-        self.boxes.place(&ours, true);
-        Ok(self.boxes.list(&boxes::seed(&paired.signing.to_bytes())))
+        self.boxes.place(&ours, Usage::Open);
+        let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
+        Ok(self.boxes.list(&boxes::seed(live_seed.bytes())))
     }
 
     /// The request that tells the other side that this pairing is off, and its link.

@@ -112,3 +112,26 @@ fn petnames_hold_no_slash_no_controls_and_do_not_look_like_ids() {
         assert!(!is_petname(bad), "{bad:?}");
     }
 }
+
+#[test]
+fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
+    let (mut ours, peers) = Ours::with(Side::Inviter, &["10043", "Ana"], PeerState::Paired);
+    for (wished, given) in [
+        ("10044", "peer-10044"),
+        ("K-42", "peer-K-42"),
+        ("k10044", "peer-k10044"),
+        ("DUPONT01", "peer-DUPONT01"),
+        ("Ana", "Ana-2"),
+        ("Studio 54", "Studio 54"),
+    ] {
+        assert_eq!(ours.sees(|tx| free_petname(tx, wished).unwrap()), given);
+    }
+    let longest = ours.sees(|tx| free_petname(tx, &format!("{}a", "1".repeat(56))).unwrap());
+    assert!(longest.starts_with("peer-1") && longest.len() <= 56, "{longest}");
+
+    // The fixture gave out this petname as an older program did.
+    let refusal = ours.does(command::Peer { name: "10043".to_owned() }).unwrap_err();
+    assert_eq!(refusal.id(), "about-not-chosen");
+    ours.does(command::Rename { old: peers[0].ours.long(), new: "10043".to_owned() }).unwrap();
+    assert!(ours.does(command::Peer { name: "10043".to_owned() }).is_ok());
+}

@@ -7,11 +7,17 @@ use std::collections::BTreeMap;
 
 use crate::{
     model::{
-        path::{RecordId, Selector},
+        id::GrantId,
+        path::{FieldPath, RecordId, Selector},
+        refusal::Refusal,
         time::Timestamp,
     },
+    peer::{case::Case, relationship::Relationship},
     sharing::grant::Grant,
-    step::command::Mode,
+    step::{
+        command::Mode,
+        tx::{StepResult, Tx},
+    },
 };
 
 /// The fields of a contact that make its address.
@@ -23,9 +29,36 @@ type Whole<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 /// A loan's position in its lender's log, and its start for those that an older program stored without one.
 type Rank = (u64, Timestamp);
 
+fn is_of_address(kind: &str, field: &str) -> bool {
+    matches!(kind, "contact" | "address") && ADDRESS.contains(&field)
+}
+
+/// The fields among these that make an address together with a field of another loan, each with its own loan.
+pub(crate) fn from_several_loans<'p>(read: &[(&'p FieldPath, GrantId)]) -> Vec<(&'p FieldPath, GrantId)> {
+    let is_part = |(path, _): &(&FieldPath, GrantId)| is_of_address(path.record.kind.as_str(), path.field.as_str());
+    let parts = read.iter().copied().filter(is_part);
+    let is_joined = |(path, grant): &(&FieldPath, GrantId)| {
+        parts.clone().any(|(other, its_grant)| other.record == path.record && its_grant != *grant)
+    };
+    parts.clone().filter(is_joined).collect()
+}
+
+/// Checks that fields which are read together don't make an address that was never the lender's.
+///
+/// # Errors
+/// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another loan.
+pub(crate) fn require_whole(tx: &Tx<'_>, lender: &Relationship, read: &[(&FieldPath, GrantId)]) -> StepResult<()> {
+    for (path, id) in from_several_loans(read) {
+        if Grant::find(tx, lender.id, id)?.is_some_and(|grant| grant.mode == Mode::Once) {
+            return Err(Refusal::MixedAddress { peer: lender.petname.clone(), record: path.record.to_string() }.into());
+        }
+    }
+    Ok(())
+}
+
 fn whole_of(selector: &Selector) -> Whole<'_> {
     let (kind, field) = (selector.kind().as_str(), selector.field().as_str());
-    let is_address = matches!(kind, "contact" | "address") && ADDRESS.contains(&field);
+    let is_address = is_of_address(kind, field);
     let record = if let Selector::Field(path) = selector { Some(&path.record.id) } else { None };
     (kind, record, (!is_address).then_some(field))
 }

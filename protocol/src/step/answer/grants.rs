@@ -4,6 +4,7 @@ use strum::{EnumIter, EnumString, IntoStaticStr};
 
 use crate::{
     model::{path::Selector, purpose::Purpose, time::Timestamp},
+    step::answer::Delivery,
     wire::body::Mode,
 };
 
@@ -192,6 +193,9 @@ pub struct GrantView {
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
     pub unconfirmed: Option<Unconfirmed>,
+    /// For a grant of ours: how far it has come with its values, or how far its end has if `purge` is awaited or the
+    /// grant is over.
+    pub delivery: Option<Delivery>,
     /// Hex of the agreement's hash.
     pub agreement: String,
     pub last_delivery: Option<Timestamp>,

@@ -19,14 +19,32 @@ use crate::{
     wire::body::{Mode, NodeKind},
 };
 
-/// Whether a peer has stored an entry durably, or gets it when it is back online.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
+/// How far something of ours has come. Later stages are greater.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum Delivery {
-    Delivered,
+    /// It is not sent yet, and goes out only while this node runs.
     Queued,
-    /// The peer is away, and a market says that it keeps the entry for it.
+    /// It is waiting at a market, which says that it keeps it for the peer.
     Kept,
+    /// The peer has stored it durably.
+    Delivered,
+    /// The peer has signed that its copies are gone. Only the end of a loan comes this far.
+    Confirmed,
 }
 
 impl Delivery {
@@ -65,6 +83,10 @@ pub enum Hindrance {
     Paused,
     /// Two nodes claim to be the same side.
     Contested,
+    /// This home was restored, and the peer takes nothing but revocations from it for now.
+    PausedThere,
+    /// The peer is not connected, and no market took the post for it.
+    Market,
 }
 
 impl Hindrance {
@@ -161,9 +183,19 @@ pub struct CodeView {
     pub still_ours: Vec<String>,
     /// The markets at which it names a box, as far as they are still ours.
     pub markets: Vec<MarketUrl>,
+    /// The other markets that it names.
+    pub lost_markets: Vec<MarketUrl>,
     pub ask: Option<Asking>,
     /// The URL to which its picture links.
     pub app: Option<String>,
+}
+
+impl CodeView {
+    /// Whether phones could use it once and no longer can, because none of the markets that it names is still ours.
+    #[must_use]
+    pub fn is_dead_for_phones(&self) -> bool {
+        self.markets.is_empty() && !self.lost_markets.is_empty()
+    }
 }
 
 /// An ask for whoever pairs by an invitation or a counter code.
@@ -245,7 +277,7 @@ pub struct PeerView {
     pub via: Option<Via>,
     /// The markets at which both sides have a box.
     pub markets: Vec<MarketUrl>,
-    /// Its other markets. They are not contacted, since our person never agreed to them.
+    /// The other markets that it has signed or lists at its domain. They are not contacted until our person agrees.
     pub other_markets: Vec<MarketUrl>,
     /// It was full and asked us to come back by then. It is not connected, but news goes to it at once.
     pub next_visit: Option<Timestamp>,
@@ -262,6 +294,8 @@ pub struct PeerView {
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
+    /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
+    pub may_hold_unlisted: bool,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
@@ -297,6 +331,12 @@ pub struct Untold {
     pub since: Timestamp,
     /// Until when an honest peer can read its copies. It may be in the past, or [`Timestamp::NEVER`].
     pub readable_until: Timestamp,
+    /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Kept`].
+    pub delivery: Delivery,
+    /// Whether no market took their last post.
+    pub is_market_failing: bool,
+    /// Whether all was taken back, and the peer may hold more than `selectors` from another copy of this home.
+    pub is_everything: bool,
 }
 
 /// The last time that one of our limits was reached.

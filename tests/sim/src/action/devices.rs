@@ -19,7 +19,7 @@ pub fn act(actors: &mut Actors<'_>) {
     }
     let Some(Ok((devices, _))) = actors.command(node, List).answer else { return };
     let linked = devices.iter().filter(|device| device.state == LinkState::Linked);
-    let loans = Vec::from_iter(linked.flat_map(|device| &device.loans).map(|(loan, _)| loan.grant));
+    let loans = Vec::from_iter(linked.flat_map(|device| &device.loans).map(|listed| listed.loan.grant));
     if let Some(grant) = actors.rng.pick(&loans).copied() {
         actors.say(|world| format!("{} asks its device to take back {grant}", world.name(node)));
         actors.command(node, AskToTakeBack(grant.long()));

@@ -267,7 +267,7 @@ impl Actors<'_> {
             command::Sync { peer: None }.erase(),
             view::Grants { direction: None, peer: None, page: few() }.erase(),
             view::Asks { direction: None, only_open: false, page: few() }.erase(),
-            view::Used { peer: None, page: few() }.erase(),
+            view::Used { peer: None, since: None, page: few() }.erase(),
             view::Log { peer: None, since: None, page: few() }.erase(),
             command::List { kind: None, record: None, from: None, page: few() }.erase(),
         ];

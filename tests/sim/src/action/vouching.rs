@@ -1,11 +1,13 @@
 //! An action in which a node reads a company's file: for the key of its domain, or for the key of a restore.
 
+use crate::inspect::intact;
 use allod_protocol::{
     peer::{
         domain::{self, Checked, Found, Listed},
         restore_key::{self, Looked},
     },
     step::command::Command,
+    step::command::NodeKind,
 };
 
 use super::Actors;
@@ -22,6 +24,9 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         if is_named {
             actors.world.note_fault("a domain confirms a restore");
         }
-        actors.commands(node, [Looked { look, is_named }.erase()]);
+        let company = actors.world.nodes.iter().filter(|node| is_named && node.kind == NodeKind::Vendor);
+        let keys = company.flat_map(|company| actors.world.inspect(company.id, |tx| intact(restore_key::recent(tx))));
+        let named = keys.map(|restore| restore.key).collect();
+        actors.commands(node, [Looked { look, named }.erase()]);
     }
 }

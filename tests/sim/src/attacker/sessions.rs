@@ -81,6 +81,8 @@ pub(super) fn listen(loot: &Loot, relationships: &[Relationship], entries: &mut 
         match SessionRequest::decode(frame) {
             Ok(SessionRequest::Hello { route, session, noise, .. }) => hellos.push(Hello { route, session, noise }),
             Ok(SessionRequest::Sealed { session, counter, sealed }) => requests.push((session, counter, sealed)),
+            // A recall holds no value.
+            Ok(SessionRequest::Recall { .. }) => {}
             Err(_) => match SessionAnswer::decode(frame) {
                 Ok(SessionAnswer::Welcome { noise }) => welcomes.push(noise),
                 Ok(SessionAnswer::Sealed { sealed }) => answers.push(sealed),

@@ -12,6 +12,7 @@ use std::{
 };
 
 use allod_sim::life::{Life, Report, temper_of};
+use allod_sim::theft::Theft;
 
 const USAGE: &str = "usage: simulate --seeds N [--from M] [--markets] | --seed N [--trace]";
 
@@ -60,7 +61,13 @@ fn one(seed: u64, trace: bool) -> ExitCode {
     let report = life.live();
     println!("{} nodes", life.world.nodes.len());
     summary(1, &report, began.elapsed());
+
     println!("digest {}", report.digest.iter().map(|byte| format!("{byte:02x}")).collect::<String>());
+
+    let began = Instant::now();
+    let mut theft = Theft::of(seed);
+    theft.world.trace = std::mem::take(&mut life.world.trace);
+    summary(1, &theft.live(), began.elapsed());
     ExitCode::SUCCESS
 }
 
@@ -81,8 +88,11 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
                     };
                     let mut life = Life::of(seed);
                     life.world.trace.drop_digest();
-                    match catch_unwind(AssertUnwindSafe(|| life.live())) {
-                        Ok(report) => add(&mut whole.lock().expect("nobody panics while adding"), report),
+                    match catch_unwind(AssertUnwindSafe(|| [life.live(), Theft::of(seed).live()])) {
+                        Ok(reports) => {
+                            let mut whole = whole.lock().expect("nobody panics while adding");
+                            reports.into_iter().for_each(|report| add(&mut whole, report));
+                        }
                         Err(panic) => {
                             let text = panic.downcast_ref::<String>().cloned();
                             let text = text.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));

@@ -10,7 +10,7 @@ use allod_protocol::{
         limits::{EPOCH_MAX, READS_PER_HOUR},
         path::Selector,
     },
-    sharing::grant::{Ended, Grant},
+    sharing::grant::Grant,
     step::{
         command::{self, Direction, Mode},
         effect::Channel,
@@ -72,8 +72,9 @@ pub(super) fn false_purges(world: &mut World, peer: &mut Evil) {
         let selectors = (0..).take(before.selectors.len()).collect();
         peer.tells(world, &Body::Purged(Purged::Selectors { grant: before.id, selectors }), None);
         let after = between(world, peer, Direction::Given).into_iter().find(|grant| grant.id == before.id);
-        let goes_on = after.is_some_and(|after| !matches!(after.ended, Some(Ended::Revoked { .. })));
-        assert!(goes_on, "{} ended {} by dropping it", world.name(peer.node), before.id);
+        // A purge may follow another copy's revocation, so it ends the grant. Values must never go on beside it.
+        let is_lent = after.is_some_and(|after| after.ended.is_none() && after.purged_at.is_some());
+        assert!(!is_lent, "{} dropped {}, and it goes on", world.name(peer.node), before.id);
     }
 }
 

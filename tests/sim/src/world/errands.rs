@@ -4,7 +4,7 @@ use allod_protocol::{
     model::limits::KEPT_SMALL_BYTES,
     model::{
         id::{Link, OutboundId},
-        market::{BoxName, MarketAccess},
+        market::{BoxAddress, BoxName, MarketAccess},
     },
     step::{
         effect::{Errand, OwnBox, Serves},
@@ -132,7 +132,15 @@ impl World {
 
     /// Opens a box whose reader runs, and hands out all that lies in it.
     fn read_box(&mut self, place: &Place) {
-        if self.reader_of(place).is_some() {
+        if let Some((reader, serves)) = self.reader_of(place) {
+            if let Serves::Peer(peer) = serves
+                && !self.markets.boxes.contains_key(place)
+            {
+                let address = BoxAddress { market: place.0.clone(), name: place.1 };
+                self.receive(reader.node, Event::BoxMissing { peer, address: address.clone() });
+                self.receive(reader.node, Event::BoxOpened { peer, address });
+            }
+
             let posts: Vec<usize> = self.markets.boxes.entry(place.clone()).or_default().values().copied().collect();
             posts.into_iter().for_each(|index| self.hand_out_sometime(place, index));
         }
@@ -203,12 +211,16 @@ impl World {
 
     /// Gives one of all the posts ever made to whoever reads this box now, perhaps with one bit flipped.
     pub fn hand_out(&mut self, place: &Place, index: usize, flipped: Option<u64>) {
-        let Some((reader, Serves::Peer(peer))) = self.reader_of(place) else { return };
+        let Some((reader, serves)) = self.reader_of(place) else { return };
         let mut post = self.markets.posted[index].bytes.clone();
         if let Some(bit) = flipped {
             post[usize::try_from(bit / 8).expect("within the post")] ^= 1 << (bit % 8);
         }
-        self.receive(reader.node, Event::Collected { peer, post });
+        match serves {
+            Serves::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
+            Serves::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),
+            Serves::Invitation(_) => {}
+        }
     }
 
     /// When the post that an event brings left its writer. A flipped bit may have changed its slot, but not its end.

@@ -339,7 +339,9 @@ fn in_words(event: &Event) -> String {
         Event::VaultReplaced => "its vault is replaced".to_owned(),
         Event::CalledAtBox { link, .. } => format!("is called at a box over link {link}"),
         Event::Stored { outbound_id } => format!("outbound {outbound_id} is stored"),
-        Event::Collected { post, .. } => format!("collects {} bytes", post.len()),
+        Event::Collected { post, .. } | Event::CollectedAtCounter { post } => format!("collects {} bytes", post.len()),
+        Event::BoxOpened { address, .. } => format!("has a box opened at {}", address.market),
+        Event::BoxMissing { address, .. } => format!("finds no box at {}", address.market),
         Event::Closing => "closing".to_owned(),
     }
 }

@@ -10,7 +10,7 @@ use allod_protocol::{
         relationship::Relationship,
     },
     step::{
-        command::{self, GrantState, PeerState},
+        command::{GrantState, PeerState},
         table::{Key, Table},
         tx::{Misbehaviour, StepError, Tx},
     },
@@ -220,8 +220,9 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
     }
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
+    assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked, "the old home learns what has ended");
     // Taking back works all the same.
-    world.done(alice, command::RevokeGrant { grant });
+    world.revoke_fields(alice, shop, &[]);
 }
 
 #[test]

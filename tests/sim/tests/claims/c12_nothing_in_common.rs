@@ -205,16 +205,24 @@ fn nothing_links(her_role: Role) {
         .take(4)
         .collect();
     assert_eq!(seeds.len(), 4, "two vendors are told one mailbox more often than not");
+
+    // The first two bytes of some two signatures agree by chance in some worlds. An identifier would in all of them.
+    let short_constants: HashSet<&[u8]> = anybody.iter().flat_map(|window| window.windows(14)).collect();
+    let is_short = |window: &&[u8; 16]| window.windows(14).any(|part| short_constants.contains(part));
+    let mut is_always_short_link = true;
+
     for seed in seeds {
         let [one, other] = pools(seed);
         let common: Vec<&[u8; 16]> = one.intersection(&other).collect();
-        let linking: Vec<&[u8; 16]> = common.iter().copied().filter(links).collect();
+        let (short, linking): (Vec<&[u8; 16]>, Vec<_>) = common.iter().copied().filter(links).partition(is_short);
+        is_always_short_link &= !short.is_empty();
         println!("{} and {} strings, {} in common, {} that link", one.len(), other.len(), common.len(), linking.len());
         for window in linking.iter().take(20) {
             println!("  {window:02x?} {:?}", String::from_utf8_lossy(*window));
         }
         assert!(linking.is_empty(), "seed {seed}: {} strings link the two vendors", linking.len());
     }
+    assert!(!is_always_short_link, "two bytes link the two vendors in every world");
 }
 
 #[test]

@@ -195,16 +195,19 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
             world.forget(alice, shop);
         }
         let access = ask(&mut world, alice, "shop", Right::Access, &[]);
+        let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
         let before = backup(&world, alice);
         done(&mut world, shop, access);
         restore(&mut world, alice, before);
-        let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
+        let later = ask(&mut world, alice, "shop", Right::Object, &[]);
+        assert!(world.outcome(shop, answer(later, Step::Done, &[])).is_err(), "it has not been taken yet");
         assert!(show(&mut world, shop, erase).in_doubt);
         assert!(matches!(world.outcome(shop, answer(erase, Step::Done, &[])), Err(Refusal::AskerInDoubt { .. })));
         both_are_off(&mut world, [shop, alice], 2);
-        assert_eq!((marks(&world, alice).len(), show(&mut world, shop, access).transfer), (0, Some(Transfer::Held)));
+        assert_eq!(marks(&world, alice).len(), 0);
         both_are_off(&mut world, [shop, alice], 1);
         assert_eq!(marks(&world, alice).len(), 1, "{has_left}");
+        done(&mut world, shop, later);
         done(&mut world, shop, erase);
     }
 }
@@ -219,6 +222,8 @@ fn a_restored_company_still_delivers_and_finds_an_undone_erasure_in_its_queue() 
         let answered = backup(&world, shop);
         world.put_back(shop, answered);
         both_are_off(&mut world, [shop, alice], 0);
+        assert_eq!(marks(&world, alice).len(), 0);
+        world.believe(alice, shop);
         assert_eq!(marks(&world, alice).len(), 1);
         let early = backup(&world, shop);
         let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);

@@ -87,7 +87,9 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     let posted = world.markets.posted.len();
     world.run_for(DAY);
     assert_eq!(world.markets.posted.len(), posted, "both have all, and nothing is lent");
-    assert!(world.markets.boxes.values().all(|posts| posts.len() == 1), "each post replaced the last");
+    let mut counts: Vec<usize> = world.markets.boxes.values().map(|posts| posts.len()).collect();
+    counts.sort_unstable();
+    assert_eq!(counts, [1, 2], "each post replaced the last, and the recall has a slot of its own");
 }
 
 #[test]
@@ -246,26 +248,30 @@ fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
 
 #[test]
 fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
-    let (mut world, ana, bo) = apart(10);
-    let backups = [ana, bo].map(|node| world.nodes[node.0].disk.clone());
-    let grant = world.grant(ana, bo, [CITY]);
-    turns(&mut world, &[bo, ana]);
-    world.revoke(ana, &grant);
-    turns(&mut world, &[bo, ana]);
     // Bo's backup lacks the loan that an old post brings, and Ana's the entries that Bo's posts acknowledge.
-    for (node, other) in [(bo, ana), (ana, bo)] {
-        world.put_back(node, backups[node.0].clone());
+    for is_ana in [false, true] {
+        let (mut world, ana, bo) = apart(10);
+        let (node, other) = if is_ana { (ana, bo) } else { (bo, ana) };
+        let backup = world.nodes[node.0].disk.clone();
+        let grant = world.grant(ana, bo, [CITY]);
+        turns(&mut world, &[bo, ana]);
+        world.revoke(ana, &grant);
+        turns(&mut world, &[bo, ana]);
+
+        world.put_back(node, backup);
         replay_all(&mut world, node);
-        assert!(world.stored_grants(bo, command::Direction::Held).is_empty());
+        assert!(world.stored_grants(node, command::Direction::Held).is_empty());
         assert_eq!(world.peer(node, other).state, PeerState::Restored);
+
+        world.takes_shifts = false;
+        world.network.apart = None;
+        turns(&mut world, &[other]);
+        for (node, other) in [(bo, ana), (ana, bo)] {
+            replay_all(&mut world, node);
+            assert_eq!(world.peer(node, other).state, PeerState::Paired);
+        }
+        assert!(world.peek(bo, ana, CITY).is_none());
     }
-    (world.takes_shifts, world.network.apart) = (false, None);
-    turns(&mut world, &[bo]);
-    for (node, other) in [(bo, ana), (ana, bo)] {
-        replay_all(&mut world, node);
-        assert_eq!(world.peer(node, other).state, PeerState::Paired);
-    }
-    assert!(world.grants(bo, command::Direction::Held).is_empty());
 }
 
 #[test]

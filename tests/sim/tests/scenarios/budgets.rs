@@ -9,14 +9,15 @@ use allod_protocol::{
         codec::Coded,
         id::GrantId,
         limit::Limit,
-        limits::{PEER_BUDGET_BYTES, SELECTORS_MAX},
+        limits::{PEER_BUDGET_BYTES, PHONE_LOG_BYTES, SELECTORS_MAX},
         path::Selector,
         refusal::{Code, Refusal},
     },
-    peer::{log, relationship::Relationship},
+    peer::{log, platform::Platform, relationship::Relationship},
     step::{
         command::{self, Direction},
         table::{Key, Table},
+        tx::Tx,
     },
     wire::body::{Granted, KeysChanged, Revoked},
 };
@@ -31,6 +32,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     answering,
     overstepping::{grants, keys},
+    restoring,
     visits::edit,
 };
 
@@ -143,6 +145,45 @@ fn a_customers_log_grows_no_further_than_its_limit() {
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     assert_eq!(reached(&mut world, shop), [(Limit::PeerLog, "alice".to_owned())]);
+}
+
+#[test]
+fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_little_more() {
+    for platform in [Platform::Computer, Platform::Phone] {
+        let mut world = World::seeded(48_015);
+        let alice = world.person_at_home("alice", &[]);
+        world.stop(alice);
+        world.nodes[alice.0].platform = platform;
+        world.start(alice);
+        let shop = world.vendor("shop");
+        world.add_market(shop, "one");
+        world.pair(shop, alice);
+        world.set_about(shop, "order/1/item", "tea", "alice");
+        world.grant(shop, alice, ["order/1/item"]);
+        world.settle();
+        let backup = restoring::backup(&world, shop);
+        let their_log = |tx: &Tx<'_>| {
+            let peer = Relationship::named(tx, "shop").unwrap();
+            (peer.id, log::theirs(tx, &peer).unwrap())
+        };
+        edit(&mut world, alice, |tx| {
+            let (id, mut theirs) = their_log(tx);
+            theirs.size_bytes += PHONE_LOG_BYTES;
+            tx.put(&Key::their_log(id), &theirs);
+        });
+
+        world.set(shop, "order/1/item", "coffee");
+        world.run_for(Duration::from_secs(400));
+        let is_phone = platform == Platform::Phone;
+        assert_eq!(world.text(alice, shop, "order/1/item"), if is_phone { "tea" } else { "coffee" });
+
+        let former = world.inspect(alice, their_log).1.log;
+        world.put_back(shop, backup);
+        world.run_for(Duration::from_secs(4_000));
+        let (_, theirs) = world.inspect(alice, their_log);
+        assert!(theirs.log != former && theirs.next > 1);
+        assert_eq!(theirs.size_bytes > PHONE_LOG_BYTES / 2, is_phone);
+    }
 }
 
 #[test]

@@ -211,6 +211,8 @@ fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
     assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Connected);
     world.crash(volt);
     world.start(volt);
+    // She closes the box once she has noticed that the link through it is down.
+    world.run_for(MINUTE);
     assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Waiting, "her box is closed, so nobody answers");
 
     world.run_for(5 * MINUTE);

@@ -249,6 +249,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     world.run_for(Duration::from_secs(800));
     for customer in [ana, ben] {
         world.resume(shop, customer);
+        world.believe(customer, shop);
     }
     world.done(shop, command::Rename { old: "ana".to_owned(), new: "Ana Martin".to_owned() });
     world.set(shop, "transaction/1/amount", "1 again");

@@ -109,11 +109,11 @@ fn who_calls_himself_like_an_account_never_stands_for_it() {
     let ana = shop.invites("Ana", "10042");
     let late = shop.pairs("10077", false, None, None);
     assert_eq!([shop.reads("10042"), shop.reads("10077")], [&*ana, &eve]);
-    for numbered in ["10042-2", "10077-2", "Ana"] {
+    for numbered in ["peer-10042", "peer-10077", "Ana"] {
         assert_eq!(shop.reads(numbered), "about-not-chosen", "{numbered}");
     }
     // Other commands, such as `grant`, take the word for the same customer.
-    assert_eq!(["10042", "10042-2", "10077-2"].map(|name| shop.0.id_of(shop.1, name)), [&*ana, &eve, &late]);
+    assert_eq!(["10042", "peer-10042", "peer-10077"].map(|name| shop.0.id_of(shop.1, name)), [&*ana, &eve, &late]);
     assert!(matches!(shop.renames(&eve, "10042"), Err(Refusal::PetnameTaken { .. })));
 }
 

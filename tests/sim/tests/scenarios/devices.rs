@@ -110,12 +110,12 @@ fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_ope
 fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
     let Homes { mut world, laptop, phone, shop, loan } = linked(2);
     let seen = device(&mut world, phone);
-    assert_eq!((seen.state, seen.loans[0].0.peer.as_str()), (LinkState::Linked, "shop"));
+    assert_eq!((seen.state, seen.loans[0].loan.peer.as_str()), (LinkState::Linked, "shop"));
     assert_eq!(Vec::from_iter(seen.newer.iter().map(|(detail, _)| detail.value.as_str())), ["Lyon"]);
     world.stop(laptop);
     world.done(phone, AskToTakeBack(loan.long()));
     world.run_for(10 * MINUTE);
-    assert!(device(&mut world, phone).loans[0].1);
+    assert!(device(&mut world, phone).loans[0].is_requested);
     world.stop(phone);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     world.start(laptop);

@@ -224,6 +224,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     let page = world.done(shop, ReadFeed { after: crm.cursor, limit: 10 });
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
     assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    world.believe(alice, shop);
     crm.follow(&mut world);
     assert_eq!((purge(&mut world, alice, &grant), holds(&crm, "Paris")), (Purge::Confirmed, false));
 }

@@ -31,7 +31,7 @@ fn seek(world: &mut World, alice: NodeId, inviter: NodeId) -> command::Outcome<(
 
 /// Lets the checks that are due find a file with these addresses. Returns whether one was due.
 fn serves(world: &mut World, alice: NodeId, found: Found, addresses: Vec<String>) -> bool {
-    serves_file(world, alice, found, Listed { addresses, shards: Vec::new() })
+    serves_file(world, alice, found, Listed { addresses, ..Listed::default() })
 }
 
 pub fn serves_file(world: &mut World, alice: NodeId, found: Found, listed: Listed) -> bool {
@@ -45,6 +45,45 @@ fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     (world, alice, shop, grant)
+}
+
+fn domain_state(world: &mut World, alice: NodeId, shop: NodeId) -> command::DomainState {
+    world.peer(alice, shop).domain.unwrap().state
+}
+
+#[test]
+fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
+    let (mut world, alice, shop, _) = proven(2_890);
+    let old = world.done(shop, Ours::Show).unwrap();
+    let new = world.done(shop, Ours::ProveAnew("shop.example".to_owned())).unwrap();
+    assert_ne!(new.key, old.key);
+    world.settle();
+    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Checking);
+
+    // The owner takes hours to publish the file.
+    for _ in 0..20 {
+        serves(&mut world, alice, Found::NotNamed, Vec::new());
+        world.run_for(Duration::from_secs(601));
+    }
+    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Gone);
+
+    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    let standing = world.peer(alice, shop).domain.unwrap();
+    assert_eq!((standing.state, standing.key, standing.moved), (command::DomainState::Proven, new.key, None));
+}
+
+#[test]
+fn a_customer_who_missed_the_old_key_in_the_file_checks_the_new_one_as_soon_as_she_hears_of_it() {
+    let (mut world, alice, shop, _) = proven(2_891);
+    for _ in 0..14 {
+        let check = world.done(alice, Due(Some("shop".to_owned()))).unwrap();
+        world.done(alice, Checked(check, Found::NotNamed, Listed::default()));
+    }
+    world.done(shop, Ours::ProveAnew("shop.example".to_owned()));
+    world.run_for(Duration::from_secs(30));
+    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Gone, "a new key alone lifts no warning");
+    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Proven);
 }
 
 #[test]
@@ -113,6 +152,8 @@ fn a_company_that_moved_by_a_backup_is_found_too() {
     seek(&mut world, alice, shop).unwrap();
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
+    assert!(world.peer(alice, shop).untold.is_some(), "the word of a paused peer confirms nothing");
+    world.believe(alice, shop);
     assert_eq!(world.peer(alice, shop).untold, None);
 }
 

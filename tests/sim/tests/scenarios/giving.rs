@@ -134,7 +134,7 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.put_back(alice, backup(&world, alice));
     world.run_for(Duration::from_secs(400));
     world.resume(alice, bank);
-    world.settle();
+    world.believe(bank, alice);
     assert_eq!(world.column(bank, alice, "invoice", "total"), ["5"]);
 }
 

@@ -54,6 +54,7 @@ fn giving_back_reaches_the_lender_although_a_restore_lost_the_entry() {
     world.put_back(shop, backup(&world, shop));
     world.start(alice);
     world.run_for(A_WHILE);
+    world.believe(alice, shop);
     let view = world.grant_of(alice, &grant);
     assert_eq!((view.given_back, view.purge), (true, Purge::Confirmed));
 }

@@ -106,6 +106,7 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     world.settle();
     assert_eq!((world.peer(alice, shop).state, frozen(&world)), (PeerState::Restored, None));
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
@@ -133,6 +134,7 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     world.run_for(Duration::from_secs(1_000));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.verify(alice);
@@ -193,10 +195,10 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
     world.put_back(shop, home);
     world.settle();
+    assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Untold), "it may be a thief");
+    world.believe(alice, shop);
     // It states that it holds neither, which is no signed confirmation that it dropped the revoked data.
     assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Lost));
-    world.resume(alice, shop);
-    world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.stop(shop);
     world.settle();
@@ -296,6 +298,7 @@ fn what_was_taken_back_in_part_and_never_told_is_dropped_once_the_owner_is_put_b
     world.start(shop);
     world.settle();
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.settle();
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
@@ -314,6 +317,7 @@ fn a_short_lease_is_renewed_again_once_what_was_lent_goes_on() {
     world.put_back(alice, home);
     world.settle();
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }

@@ -98,10 +98,11 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
     assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Forked);
     // The person can still take back what this old home knows.
     let (_, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
-    assert_eq!(told[0].because, Some(Hindrance::OlderCopy));
+    assert_eq!((told[0].state, told[0].because), (command::Delivery::Delivered, None));
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen, "two entries with one number: the proof is kept");
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
+    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
 }
 
 #[test]

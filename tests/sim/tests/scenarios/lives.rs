@@ -1,6 +1,7 @@
 //! A few of the random runs of `simulate`, as ordinary tests.
 
 use allod_sim::life::Life;
+use allod_sim::theft::Theft;
 
 #[test]
 fn a_seed_lives_the_same_life_twice_to_the_last_byte() {
@@ -45,4 +46,13 @@ fn lives_that_failed_once_do_not_fail_again() {
     ] {
         Life::of(seed).live();
     }
+}
+
+#[test]
+fn taking_back_holds_beside_thieves_closed_phones_and_lost_markets() {
+    let reports = Vec::from_iter((0..12).map(|seed| Theft::of(seed).live()));
+    for fault in ["a thief uses a backup", "a device stays closed", "market lost its disk", "a market ends"] {
+        assert!(reports.iter().any(|report| report.faults.contains_key(fault)), "{fault}");
+    }
+    assert!(reports.iter().flat_map(|report| report.events.values()).sum::<u64>() > 0, "nothing was ever confirmed");
 }

@@ -75,6 +75,7 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
         world.put_back(alice, backup);
         world.settle();
         world.resume(alice, shop);
+        world.believe(shop, alice);
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
         assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);

@@ -1,8 +1,9 @@
 //! Tests that a company sees one current address, however many loans have parts of it.
 
 use allod_protocol::{
+    model::path::Path,
     peer::relationship::Relationship,
-    step::command::{Mode, ReadPeople, Usage},
+    step::command::{Get, Mode, ReadPeople, Usage},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
 
@@ -59,4 +60,29 @@ fn loans_that_follow_changes_add_up_to_one_address_with_each_part_once() {
     world.grant(alice, shop, [STREET, POSTCODE]);
     let texts = Vec::from_iter(seen(&mut world, shop).into_iter().map(|(text, _)| text));
     assert_eq!(texts, ["3 rue des Lilas", "75020", "Paris"]);
+}
+
+#[test]
+fn fields_that_are_named_together_never_mix_two_addresses() {
+    let mut world = World::seeded(48_203);
+    let (alice, shop) = world.paired("alice", "shop");
+    let get = |world: &mut World, paths: &[&str]| {
+        world.settle();
+        let paths = paths.iter().map(|path| Path::Field(path.parse().unwrap())).collect();
+        let read = world.outcome(shop, Get::new(paths, Some("alice".to_owned())));
+        read.map(|views| views.len()).map_err(|refusal| refusal.id())
+    };
+    world.set(alice, STREET, "18 quai Perrache");
+    world.set(alice, CITY, "Lyon");
+    world.grant_on(alice, shop, [STREET, CITY], ONCE);
+    assert_eq!(get(&mut world, &[STREET, CITY]), Ok(2));
+
+    world.set(alice, STREET, "3 rue des Lilas");
+    world.set(alice, CITY, "Paris");
+    world.grant(alice, shop, [STREET]);
+    assert_eq!(get(&mut world, &[STREET, CITY]), Err("mixed-address"));
+    assert_eq!(get(&mut world, &[STREET]), Ok(1));
+
+    world.grant(alice, shop, [CITY]);
+    assert_eq!(get(&mut world, &[STREET, CITY]), Ok(2));
 }

@@ -188,11 +188,13 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
             let begun = begins_with(&mut world, shop, alice, None, &statement(Vec::new(), Vec::new()));
             let (mut evil, said) = begun.expect("the first keys are known");
             assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+            world.resume(alice, shop);
             evil
         } else {
             Evil::takes_over(&mut world, shop, alice)
         };
-        world.run_for(Duration::from_secs(60));
+        // The waits are short, since the liar answers no request and loses its link after half a minute.
+        world.run_for(Duration::from_secs(1));
         let before = stands(&world);
         let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, 1_000)] }];
         let held = Body::Resumed(Resumed::of_grants(Vec::new(), held));
@@ -200,8 +202,9 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
             let sequence = evil.writes(&mut world, &body, None);
             let entries = evil.entries(&world, sequence..=sequence);
             let said = Sync { have: Vec::new(), ..evil.message(&world, entries) };
-            assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)), "it is kept");
-            world.run_for(Duration::from_secs(60));
+            let met = evil.says(&mut world, &said);
+            assert!(matches!(met, Met::Answer(_)), "it is kept: {met:?}");
+            world.run_for(Duration::from_secs(1));
             assert_eq!(stands(&world), before, "comes back: {comes_back}");
         }
     }
@@ -227,6 +230,7 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     });
     assert!(!sent.iter().any(|name| ["Cells", "Keys", "Granted"].contains(&name.as_str())), "{sent:?}");
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Nice");
 }
@@ -296,6 +300,8 @@ fn what_is_read_live_is_suspended_too() {
     world.put_back(alice, home);
     world.settle();
     assert_eq!(world.grant_of(alice, &live).state, GrantState::Suspended);
+    assert_eq!(world.refused(shop, alice, PHONE), Code::LeaseOver);
+    world.believe(shop, alice);
     assert_eq!(world.refused(shop, alice, PHONE), Code::NoGrant);
     world.resume(alice, shop);
     world.run_for(Duration::from_secs(4_000));
@@ -326,6 +332,10 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
         }
         world.start(shop);
         world.run_for(Duration::from_secs(800));
+        world.believe(shop, alice);
+        if both {
+            world.believe(alice, shop);
+        }
         assert_eq!(stands(&world, alice, "shop"), (false, true), "both: {both}");
         assert_eq!(stands(&world, shop, "alice"), (false, true), "both: {both}");
     }
@@ -382,7 +392,8 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
         assert!(!world.known_peers(node)[0].waits, "{}", world.name(node));
     }
     assert_eq!(world.grant_of(alice, &unheard).state, GrantState::Revoked, "its holder never heard of it");
-    world.resume(alice, shop);
+    world.believe(alice, shop);
+    world.believe(shop, alice);
     world.set(alice, CITY, "Lyon");
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
@@ -497,6 +508,10 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
             assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
         }
         world.run_for(Duration::from_secs(800));
+        if backup_of_holder {
+            assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited, "it may be a thief");
+            world.believe(alice, shop);
+        }
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "{backup_of_holder}");
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     }
@@ -512,6 +527,7 @@ fn a_holder_that_comes_back_from_before_a_grant_has_confirmed_nothing() {
     world.revoke(alice, &grant);
     world.put_back(shop, before);
     world.run_for(Duration::from_secs(800));
+    world.believe(alice, shop);
     let shown = world.grant_of(alice, &grant);
     assert_eq!((shown.purge, shown.unconfirmed), (Purge::Awaited, Some(Unconfirmed::Lost)));
 }
@@ -561,7 +577,7 @@ fn a_command_that_waits_is_answered_also_if_the_peer_begins_a_log_badly() {
     let begun = begins_with(&mut world, shop, alice, None, &Body::Closed(Closed {}));
     let (mut evil, said) = begun.expect("the first keys are known");
     let waits = world.give(alice, command::RevokeGrant { grant });
-    assert_eq!(evil.says(&mut world, &said), Met::Objection(Objection::InUse));
+    assert_eq!(evil.says(&mut world, &said), Met::Silence);
     world.run_for(Duration::from_secs(10));
     let came = world.came_of(waits);
     assert!(matches!(came, Came::Answer(Ok(_))), "{came:?}");

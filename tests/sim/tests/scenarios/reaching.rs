@@ -183,6 +183,51 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
 }
 
 #[test]
+fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones() {
+    let mut world = World::seeded(52);
+    let shop = shop_at_home(&mut world);
+    let ask = Some(super::inviting::asking("contact/me/city"));
+    let app = Some("https://app.example/".to_owned());
+    let old = world.done(shop, command::AddCode { ask, at: command::CodeAt::Here, app });
+    let boxes = |code: &command::CodeView| read_invitation(&code.text).unwrap().named_boxes();
+
+    let replaced = world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
+
+    let [new] = &world.done(shop, command::Codes {})[..] else { panic!("one code is in use") };
+    assert_eq!(replaced, [(old.id, Some(new.id))]);
+    assert_eq!((&new.addresses, &new.markets, &new.app), (&old.addresses, &old.markets, &old.app));
+    assert_eq!(new.ask.as_ref().unwrap().required, old.ask.as_ref().unwrap().required);
+    assert_ne!(boxes(new), boxes(&old));
+    assert_eq!(served(&world, shop), [Serves::Counter], "the old box is closed");
+    world.move_away(shop);
+    let ana = world.person_at_home("ana", &[]);
+    assert_eq!(world.accepted(ana, &new.text).stage, PairingStage::Comparing);
+}
+
+#[test]
+fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
+    let mut world = World::seeded(53);
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let add = || command::AddCode { ask: None, at: command::CodeAt::Here, app: None };
+    let dead = |world: &mut World| {
+        let codes = world.done(shop, command::Codes {});
+        Vec::from_iter(codes.iter().filter(|code| code.is_dead_for_phones()).map(|code| code.id))
+    };
+    world.done(shop, add());
+    world.add_market(shop, "one");
+    let printed = world.done(shop, add());
+    world.add_market(shop, "two");
+    world.done(shop, add());
+    assert_eq!(dead(&mut world), []);
+
+    world.done(shop, allod_protocol::peer::markets::Markets::Remove(url("one")));
+    assert_eq!(dead(&mut world), [printed.id]);
+
+    world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
+    assert_eq!(dead(&mut world), []);
+}
+
+#[test]
 fn a_public_company_answers_its_code_at_its_box_too() {
     let mut world = World::seeded(51);
     let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &[]));

@@ -165,6 +165,37 @@ fn what_left_is_reported_after_a_crash_though_she_was_away() {
 }
 
 #[test]
+fn a_handover_that_crosses_her_disconnecting_is_shown_to_her() {
+    let mut wine = Wine::opens(53_690);
+    let grant = wine.lends(&[]);
+    wine.world.stop(wine.ana);
+    wine.world.run_for(MINUTE);
+    assert_eq!(wine.passes("DPD").len(), 2);
+    wine.world.stop(wine.shop);
+    wine.world.start(wine.ana);
+    wine.world.done(wine.ana, command::Forget { peer: "shop".to_owned() });
+    wine.world.start(wine.shop);
+    wine.world.run_for(10 * MINUTE);
+
+    assert!(wine.world.grant_of(wine.ana, &grant).recipients[0].passed_at.is_some());
+    assert_eq!(wine.world.used(wine.ana, wine.shop).len(), 2);
+    assert!(wine.world.network.links.is_empty(), "nothing is left to exchange");
+}
+
+#[test]
+fn a_read_in_the_moment_before_she_disconnects_is_reported() {
+    let mut wine = Wine::opens(53_691);
+    wine.lends(&[]);
+    wine.world.text(wine.shop, wine.ana, EMAIL);
+    wine.world.done(wine.ana, command::Forget { peer: "shop".to_owned() });
+    wine.world.run_for(10 * MINUTE);
+
+    let used = wine.world.used(wine.ana, wine.shop);
+    assert_eq!(Vec::from_iter(used.iter().map(|one| (one.path.as_str(), one.count))), [(EMAIL, 1)]);
+    assert!(wine.world.network.links.is_empty(), "nothing is left to exchange");
+}
+
+#[test]
 fn a_restored_shop_gets_the_recipients_with_the_loan_that_it_lost() {
     let mut wine = Wine::opens(53_605);
     let before = backup(&wine.world, wine.shop);

@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::refusal::Code,
+    model::refusal::{Code, Refusal},
     step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, Purge},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
@@ -53,6 +53,8 @@ fn what_is_lent_is_suspended_until_its_person_says_that_it_goes_on() {
     assert_eq!(going.iter().map(|one| &one.grant).collect::<Vec<_>>(), [&grant]);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
+    assert!(matches!(world.read(shop, alice, "contact/me/city"), Err(Refusal::LenderPaused { .. })));
+    world.believe(shop, alice);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
     world.set(alice, "contact/me/city", "Lille");
     world.settle();
@@ -79,6 +81,7 @@ fn what_was_taken_back_after_the_backup_stays_taken_back() {
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Confirmed);
     assert_eq!(world.grant_of(alice, &both).taken_back.len(), 1);
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.set(alice, "contact/me/phone", "2");
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -214,7 +217,8 @@ fn both_sides_can_be_put_back() {
     world.run_for(Duration::from_secs(800));
     // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner says so.
     assert_eq!(world.peer(shop, alice).state, PeerState::Restored);
-    world.resume(alice, shop);
+    world.believe(alice, shop);
+    world.believe(shop, alice);
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
@@ -263,6 +267,7 @@ fn a_crash_at_each_boundary_on_either_side_only_delays_it() {
             world.run_for(Duration::from_secs(800));
             assert_eq!(world.peer(alice, shop).state, PeerState::Restored, "crash {crash} of {crashing}");
             world.resume(alice, shop);
+            world.believe(shop, alice);
             world.run_for(Duration::from_secs(800));
             assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "crash {crash} of {crashing}");
             assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
@@ -344,6 +349,8 @@ fn a_relationship_that_one_side_ended_stays_ended() {
         world.put_back(alice, if forgotten_first { late } else { early });
         world.start(shop);
         world.run_for(Duration::from_secs(800));
+        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked, "her revocation waits for no pause");
+        world.believe(shop, alice);
         for (node, other) in [(alice, shop), (shop, alice)] {
             assert_eq!(world.peer(node, other).state, PeerState::Closed, "forgotten first: {forgotten_first}");
         }
@@ -411,8 +418,10 @@ fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothi
         }
         world.room(short, false);
         world.run_for(Duration::from_secs(800));
-        world.resume(alice, shop);
-        world.settle();
+        if back == alice {
+            world.resume(alice, shop);
+        }
+        world.believe(short, back);
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     }

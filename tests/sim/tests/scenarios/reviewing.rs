@@ -134,14 +134,18 @@ fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later
     for (person, number) in [(ana, 3), (ben, 4), (cleo, 5)] {
         invoice(&mut world, shop, person, number).unwrap();
     }
-    assert_eq!(invoices(&mut world, ana), "1 3");
+    assert_eq!(invoices(&mut world, ana), "1", "a thief could send invoices too");
     world.stop(shop);
     [shop, ben, cleo].into_iter().for_each(|node| world.start(node));
-    assert_eq!([ben, cleo].map(|person| invoices(&mut world, person)), ["2 4", "5"]);
+    assert_eq!([ben, cleo].map(|person| invoices(&mut world, person)), ["2", ""]);
     assert_eq!(back_and_away(&mut world, shop), (0, 3));
     world.resume(ana, shop);
     world.settle();
     assert_eq!(back_and_away(&mut world, shop), (1, 2));
+    for person in [ben, cleo] {
+        world.believe(person, shop);
+    }
+    assert_eq!([ana, ben, cleo].map(|person| invoices(&mut world, person)), ["1 3", "2 4", "5"]);
 }
 
 #[test]
@@ -168,7 +172,8 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
         world.run_for(A_WHILE);
         let refused = invoice(&mut world, shop, ana, 2);
         assert!(matches!(refused, Err(Refusal::PeerRestored { .. })), "{is_known_to_the_backup}: {refused:?}");
-        world.resume(shop, ana);
+        world.believe(shop, ana);
+        world.believe(ana, shop);
         invoice(&mut world, shop, ana, 2).unwrap();
         assert_eq!(invoices(&mut world, ana), "1 2");
     }

@@ -150,6 +150,7 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
             night.world.put_back(night.alice, copy);
             night.world.run_for(HOUR / 4);
             night.world.resume(night.alice, night.shop);
+            night.world.believe(night.shop, night.alice);
         },
         |night| {
             for domain in ["shop.example", "thief.example"] {

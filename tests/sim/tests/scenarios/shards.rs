@@ -35,7 +35,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
 
 fn file(world: &World, shards: &[NodeId]) -> Listed {
     let shards = Vec::from_iter(shards.iter().map(|shard| world.nodes[shard.0].addresses()));
-    Listed { addresses: shards.concat(), shards }
+    Listed { addresses: shards.concat(), shards, counter: Vec::new() }
 }
 
 /// A customer of one shard who has lent her city, and that loan.

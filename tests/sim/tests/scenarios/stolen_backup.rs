@@ -172,10 +172,15 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-are-replaced"]);
     assert_eq!(world.peek(thief, alice, CITY), None);
+    world.stop(shop);
     // Only the thief hears of a revocation now, so his signature confirms nothing.
     assert_eq!(world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap().1[0].state, Delivery::Queued);
     world.run_for(A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
+    world.start(shop);
+    world.run_for(4 * A_WHILE);
+    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
+    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "the real shop has its live key");
 }
 
 #[test]
@@ -208,6 +213,7 @@ fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
     world.put_back(alice, newer);
     world.run_for(A_WHILE);
     world.resume(alice, shop);
+    world.believe(shop, alice);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }

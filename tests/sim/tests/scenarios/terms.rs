@@ -207,9 +207,12 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     assert!(!before.signatures.contains(&None));
     world.put_back(shop, its);
     world.run_for(A_WHILE);
+    world.believe(alice, shop);
     assert_eq!(world.outcome(shop, Issue(grant)).unwrap().signatures, before.signatures);
     world.put_back(alice, hers);
     world.run_for(A_WHILE);
+    world.believe(alice, shop);
+    world.believe(shop, alice);
     for node in [alice, shop] {
         assert_eq!(show(&mut world, node, &id).agreement, Some(before.loan.agreement));
     }

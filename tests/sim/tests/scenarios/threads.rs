@@ -66,7 +66,7 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     world.stop(alice);
     write(&mut world, shop, "alice", "Ready.").unwrap();
     world.run_for(A_WHILE);
-    assert_eq!(states(&mut world, shop, "alice"), [Waiting]);
+    assert_eq!(states(&mut world, shop, "alice"), [Kept]);
     world.stop(shop);
     world.start(alice);
     world.run_for(A_WHILE);
@@ -208,7 +208,10 @@ fn what_waits_at_a_restore_or_at_the_peers_end_is_never_called_delivered() {
     world.run_for(A_WHILE);
     write(&mut world, alice, "shop", "Back.").unwrap();
     world.run_for(A_WHILE);
-    assert_eq!(states(&mut world, shop, "alice"), [Delivered, Unconfirmed, Received]);
+    assert_eq!(states(&mut world, shop, "alice"), [Delivered, Waiting]);
+    world.believe(shop, alice);
+    assert_eq!(states(&mut world, shop, "alice"), [Delivered, Delivered, Received]);
+    assert!(thread(&mut world, alice, "shop").contains(&("Two.".to_owned(), Received)));
 
     let (mut world, alice, shop) = paired(5_308);
     world.stop(shop);

@@ -3,12 +3,16 @@
 use std::time::Duration;
 
 use allod_protocol::{
+    dispatch::kinds::Body,
     model::limits::{RESTORE_LOOK_EVERY, RESTORE_PAUSE},
+    model::{codec::Coded, id::LogId},
     peer::{
         domain::{self, Checked, Found, Listed, Ours},
         restore_key::{self, Due, Looked},
     },
-    step::{command::PeerState, store::Batch},
+    peer::{incarnation::Incarnation, log, relationship::Relationship},
+    step::command::PeerState,
+    step::{table::Key, tx::Tx},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId};
 
@@ -26,10 +30,29 @@ type Files = [(&'static str, Vec<[u8; 32]>)];
 
 /// A backup as the program writes it.
 fn backup(world: &World, node: NodeId) -> SimDisk {
-    let (mut disk, mut left_out) = (world.nodes[node.0].disk.clone(), Batch::new());
-    disk.rows().keys().filter(|key| restore_key::stays_home(key)).for_each(|key| left_out.delete(key.clone()));
-    disk.commit(&left_out).unwrap();
-    disk
+    world.nodes[node.0].backup()
+}
+
+/// Writes the first entry of a restored home's log again, with the same id and extras, under a new chain value.
+fn begin_same_log_again(world: &mut World, node: NodeId) {
+    let node = &mut world.nodes[node.0];
+    let vault = node.vault();
+    let now = node.now(world.now_us);
+    let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
+    let peer = Relationship::all(&tx).unwrap().remove(0);
+    let own = log::own(&tx, &peer).unwrap().log;
+    let first = log::kept(&tx, &peer, own, 1).unwrap().unwrap();
+    let chain = Incarnation::of(&tx, &peer).unwrap().and_then(|row| row.offer(own)).unwrap().chain;
+
+    // The row of a log is its id, its next sequence, its last hash, its chain value and what is acknowledged.
+    #[derive(serde::Serialize, serde::Deserialize)]
+    struct EmptyLog(LogId, u64, [u8; 32], [u8; 32], u64);
+    impl Coded for EmptyLog {}
+    tx.put(&Key::own_log(peer.id), &EmptyLog(own, 1, [0; 32], chain, 0));
+    log::append(&mut tx, &peer, &Body::Unknown { kind: first.kind, bytes: first.bytes }, None).unwrap();
+
+    let (writes, _) = tx.finish();
+    node.disk.commit(&writes).unwrap();
 }
 
 fn proves(world: &mut World, company: NodeId, site: &str, customer: NodeId) {
@@ -56,8 +79,9 @@ fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> 
     while !left.is_zero() {
         match world.would_answer(node, Due).unwrap() {
             Some(look) if look.wait.is_zero() => {
-                let is_named = files.iter().any(|(site, keys)| *site == look.domain && keys.contains(&look.key));
-                world.done(node, Looked { look, is_named });
+                let file = files.iter().find(|(site, _)| *site == look.domain);
+                let named = file.map(|(_, keys)| keys.clone()).unwrap_or_default();
+                world.done(node, Looked { look, named });
                 count += 1;
             }
             next => {
@@ -151,11 +175,9 @@ fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
         world.restore(shop, stolen.clone());
         world.restore(thief, stolen);
         if replays {
-            let mut signatures = Batch::new();
-            let rows = world.nodes[shop.0].disk.rows().iter().filter(|(key, _)| restore_key::stays_home(key));
-            rows.for_each(|(key, value)| signatures.put(key.clone(), value.clone()));
-            assert_eq!(signatures.len(), 1);
-            world.nodes[thief.0].disk.commit(&signatures).unwrap();
+            // He has a later backup too, with the true log's id and signature, and begins that log under his own chain.
+            world.nodes[thief.0].disk = backup(&world, shop);
+            begin_same_log_again(&mut world, thief);
         }
         world.start(thief);
         let files = [(SITE, keys_of(&world, shop))];
@@ -174,7 +196,6 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         let thief = world.vendor("thief");
         world.stop(shop);
         world.stop(thief);
-        // Without a restore of his own he offers her the very log that the key has signed.
         if restores {
             world.restore(thief, stolen);
         } else {
@@ -182,7 +203,13 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         }
         world.start(alice);
         world.start(thief);
-        gains_nothing(&mut world, (alice, shop), thief, &files);
+        if restores {
+            gains_nothing(&mut world, (alice, shop), thief, &files);
+        } else {
+            // He has the very log that the key has signed, but not its chain value, so his offer is not even taken.
+            looks_for(&mut world, alice, 2 * RESTORE_PAUSE, &files);
+            assert!(doubts(&mut world, alice, shop).is_empty() && !world.peer(alice, shop).online);
+        }
     }
 }
 
@@ -196,7 +223,10 @@ fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
         let stolen = backup(&world, shop);
         world.stop(shop);
         let thief = thief_with(&mut world, stolen);
-        proves(&mut world, thief, "thief.example", alice);
+        world.done(thief, Ours::Prove("thief.example".to_owned()));
+        world.run_for(A_WHILE);
+        let claimed = world.peer(alice, shop).domain.map(|view| view.domain);
+        assert_eq!(claimed.as_deref(), had_one.then_some(SITE), "the profile of a paused peer waits");
         let files = [("thief.example", keys_of(&world, thief))];
         looks_for(&mut world, alice, TEN_MINUTES, &files);
         assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
@@ -240,7 +270,7 @@ fn a_file_that_was_fetched_for_the_true_shop_does_not_let_in_who_took_its_place_
     let look = world.done(alice, Due).expect("the shop has signed");
     world.stop(shop);
     let thief = thief_with(&mut world, stolen);
-    world.done(alice, Looked { look, is_named: true });
+    world.done(alice, Looked { look, named: keys_of(&world, shop) });
     gains_nothing(&mut world, (alice, shop), thief, &[]);
 }
 
@@ -281,4 +311,29 @@ fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
         looks += looks_for(&mut world, alice, Duration::from_secs(5), &[]);
     }
     assert!(looks <= 1, "{looks}");
+}
+
+#[test]
+fn after_a_confirmed_restore_another_one_needs_the_domain_or_her_yes() {
+    let (mut world, alice, shop) = proven(5_410);
+    let old = backup(&world, shop);
+    world.put_back(shop, old.clone());
+    world.run_for(A_WHILE);
+    let files = [(SITE, keys_of(&world, shop))];
+    looks_for(&mut world, alice, TEN_MINUTES, &files);
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+
+    world.stop(shop);
+    let thief = thief_with(&mut world, old.clone());
+    world.set(alice, CITY, "Lyon");
+    looks_for(&mut world, alice, 2 * RESTORE_PAUSE, &files);
+    assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
+    assert_eq!(world.peek(thief, alice, CITY), None);
+
+    // The true shop is restored again and publishes its key, while the thief goes on asking.
+    world.put_back(shop, old);
+    let files = [(SITE, keys_of(&world, shop))];
+    looks_for(&mut world, alice, 4 * A_WHILE, &files);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(world.peek(thief, alice, CITY), None);
 }

@@ -233,21 +233,27 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.done(ana, sending(wish, "volt"));
         quoted(&mut world, volt, "Quote");
         let seen = found(&mut world, ana, wish).remove(0).id;
-        let copy = backup(&world, volt);
-        world.put_back(volt, copy);
+        // This loan keeps her restored home waiting for her yes.
+        world.set(ana, "contact/me/nickname", "An");
+        world.grant(ana, volt, ["contact/me/nickname"]);
+        world.settle();
+        let copy = backup(&world, ana);
+        world.put_back(ana, copy);
         world.run_for(Duration::from_secs(600));
         world.done(ana, choice(wish, seen));
         let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
-        assert_eq!(deal(&mut world, ana, wish), DealState::AwaitsSeller, "a restored company gets no values");
+        assert_eq!(deal(&mut world, ana, wish), DealState::AwaitsSeller, "a restored home lends nothing yet");
         if is_changed {
             save(&mut world, "no-ads");
         }
         world.run_for(Duration::from_secs(3_600));
         world.resume(ana, volt);
+        world.believe(volt, ana);
         world.done(ana, command::Sync { peer: None });
         world.run_for(Duration::from_secs(600));
-        let ends = Vec::from_iter(world.stored_grants(ana, Direction::Given).iter().map(|grant| grant.not_after));
-        assert_eq!(ends, Vec::from_iter((!is_changed).then_some(Some(at.after(KEEPS)))));
+        let ends =
+            Vec::from_iter(world.stored_grants(ana, Direction::Given).iter().filter_map(|grant| grant.not_after));
+        assert_eq!(ends, if is_changed { Vec::new() } else { vec![at.after(KEEPS)] });
         assert_eq!(deal(&mut world, ana, wish) == DealState::Failed(Failure::CannotLend), is_changed);
     }
 }
@@ -364,6 +370,8 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     assert_eq!(names(&mut world, ana, wish).len(), 3);
     world.put_back(volt, copy);
     world.run_for(Duration::from_secs(600));
+    assert!(names(&mut world, ana, wish).is_empty(), "a thief could make offers too");
+    world.believe(ana, volt);
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert!(open_at(&mut world, volt).is_empty() && world.done(ana, wishes::Show(wish.long())).sent.is_empty());
     assert_eq!(chosen_by(&mut world, volt, flat), ["ana"]);

@@ -1,5 +1,9 @@
 //! Hostile links, markets and hosts, and browsers that lack something.
 
+use allod_core::limits::RESERVED_TABLE;
+use allod_crypto::{Protection, Vault};
+use allod_platform::rng;
+
 use super::*;
 
 #[test]
@@ -87,7 +91,7 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
+fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_and_can_only_be_removed() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": shifted_clock(0) }));
@@ -95,9 +99,13 @@ fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
     jump(&phone, "/words");
     write_down_the_words(&phone);
     jump(&phone, "/settings");
-    phone.click("details:has(#p1) summary");
-    ["#p1", "#p2"].iter().for_each(|field| phone.fill(field, "four words of mine"));
-    phone.follow("details:has(#p1) button");
+    assert!(!phone.texts("main")[0].contains("assphrase"));
+
+    protect_as_an_earlier_version(&phone, "four words of mine");
+    phone.go("about:blank");
+    phone.go(&counter.site.url);
+    phone.fill("[type=password]", "four words of mine");
+    phone.follow(BUTTON);
     for hours in [3, 0] {
         phone.run(&format!("shift = {hours} * 36e5"));
         jump(&phone, "/data/contact/me");
@@ -106,6 +114,51 @@ fn with_a_passphrase_an_idle_app_stays_closed_even_if_the_clock_is_set_back() {
     phone.fill("[type=password]", "four words of mine");
     phone.follow(BUTTON);
     phone.awaits("main", "Perrache");
+
+    jump(&phone, "/settings");
+    assert_eq!(phone.run("return document.querySelector('#p1')"), json!(null));
+    phone.click("details:has([name=old]) summary");
+    phone.fill("[name=old]", "four words of mine");
+    phone.follow("details:has([name=old]) button");
+    phone.awaits("#said", "has been removed");
+    counter.open(&phone);
+    jump(&phone, "/data/contact/me");
+    phone.awaits("main", "Perrache");
+}
+
+/// Puts a passphrase on the stored vault.
+fn protect_as_an_earlier_version(phone: &Browser, passphrase: &str) {
+    let with_rows = |request: &str| {
+        phone.run(&format!(
+            "const key = new Uint8Array([{RESERVED_TABLE}, 118]);
+             return new Promise(done => indexedDB.open('allod').onsuccess = ({{ target }}) => {{
+               const rows = target.result.transaction('rows', 'readwrite').objectStore('rows');
+               const request = {request};
+               rows.transaction.oncomplete = () => done(Array.from(new Uint8Array(request.result)));
+             }})"
+        ))
+    };
+    let stored: Vec<u8> = serde_json::from_value(with_rows("rows.get(key)")).unwrap();
+    let mut vault = Vault::read(&stored).unwrap().unlock_open().unwrap();
+    vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), &mut rng());
+    with_rows(&format!("rows.put(new Uint8Array({}), key)", json!(*vault.to_bytes(&mut rng()))));
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.lend(&phone);
+    let used = phone.run("return navigator.storage.estimate().then(it => it.usage)").as_u64().unwrap();
+    let quota = json!({ "origin": counter.site.url, "quotaSize": used + (3 << 20) });
+    phone.devtools("Storage.overrideQuotaForOrigin", quota);
+    counter.open(&phone);
+
+    crate::market_backup::give_megabytes(&counter.shop, ANA, 5);
+    counter.open(&phone);
+    take_back(&phone);
+    counter.shop.awaits_refusal(STREET, ANA, "revoked");
 }
 
 /// A market that allows every call, and answers each with this status line, these headers and this body.

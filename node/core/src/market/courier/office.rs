@@ -11,6 +11,7 @@ use std::{
 use allod_protocol::{
     model::{
         id::OutboundId,
+        limits::KEPT_SMALL_BYTES,
         market::{BoxName, MarketAccess, MarketUrl},
     },
     step::{
@@ -159,8 +160,8 @@ impl Office {
     pub fn outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
         match (outcome, self.places.get_mut(market)) {
             (Outcome::Posted { sender, posted }, _) => self.posted(market, sender, &posted, now),
-            (Outcome::Opened { name, opened }, Some(place)) => place.opened(name, &opened, now),
-            (Outcome::Read { number, mail }, Some(place)) => match place.was_read(number, mail, now) {
+            (Outcome::Opened { name, opened }, Some(place)) => place.opened(name, &opened, now, &mut self.out),
+            (Outcome::Read { number, mail }, Some(place)) => match place.was_read(number, mail, now, &mut self.out) {
                 Ok(pages) => {
                     let items = pages.iter().flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
                     for (name, post) in items.take(ITEMS_MAX).filter_map(|(name, item)| Some((name, item.bytes()?))) {
@@ -200,6 +201,9 @@ impl Office {
         match (Post::read(&post), place.boxes.get(&own).and_then(|mailbox| mailbox.serves)) {
             (Ok(Post::Kept { .. }), Some(Serves::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
+            }
+            (Ok(Post::Kept { .. }), Some(Serves::Counter)) if post.len() <= KEPT_SMALL_BYTES => {
+                self.out.events.push_back(Event::CollectedAtCounter { post });
             }
             (Ok(Post::Frame(bytes)), serves) => {
                 let Ok(frame) = Frame::read(&bytes) else { return };

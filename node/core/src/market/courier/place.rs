@@ -10,8 +10,8 @@ use std::{
 
 use allod_platform::bucket::Bucket;
 use allod_protocol::{
-    model::market::{BoxName, BoxSecret, MarketAccess},
-    step::effect::Serves,
+    model::market::{BoxAddress, BoxName, BoxSecret, MarketAccess},
+    step::{effect::Serves, event::Event},
 };
 use itertools::Itertools;
 
@@ -151,12 +151,16 @@ impl Place {
         }
     }
 
-    pub fn opened(&mut self, name: BoxName, opened: &Result<Opened, MarketError>, now: Instant) {
+    pub fn opened(&mut self, name: BoxName, opened: &Result<Opened, MarketError>, now: Instant, out: &mut Output) {
         if let Err(error) = opened {
             self.open_at = now + if matches!(error, MarketError::Refused { .. }) { OPENING_REFUSED } else { PAUSE_MIN };
         }
         if let Some(mailbox) = self.boxes.get_mut(&name).filter(|mailbox| mailbox.state == State::Opening) {
             mailbox.state = if opened.is_ok() { State::There } else { State::Missing };
+            if let (Ok(_), Some(Serves::Peer(peer))) = (opened, mailbox.serves) {
+                let address = BoxAddress { market: self.access.url.clone(), name };
+                out.events.push_back(Event::BoxOpened { peer, address });
+            }
         }
     }
 
@@ -189,6 +193,7 @@ impl Place {
         number: u64,
         mail: Result<Mail, MarketError>,
         now: Instant,
+        out: &mut Output,
     ) -> Result<Vec<(BoxName, Vec<Item>)>, Lost> {
         let Some(read) = self.reads.remove(&number) else { return Ok(Vec::new()) };
         let pages = mail.map(|mail| {
@@ -200,7 +205,14 @@ impl Place {
             (mailbox.read, mailbox.awaited) = (None, None);
             match &pages {
                 Err(_) => mailbox.state = State::Unknown,
-                Ok((missing, _)) if missing.contains(name) => (mailbox.state, mailbox.cursor) = (State::Missing, None),
+                Ok((missing, _)) if missing.contains(name) => {
+                    mailbox.state = State::Missing;
+                    mailbox.cursor = None;
+                    if let Some(Serves::Peer(peer)) = mailbox.serves {
+                        let address = BoxAddress { market: self.access.url.clone(), name: *name };
+                        out.events.push_back(Event::BoxMissing { peer, address });
+                    }
+                }
                 Ok(_) => mailbox.state = State::There,
             }
             asked.insert(*name);

@@ -195,7 +195,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
 }
 
 #[test]
-fn a_kept_post_comes_before_a_failed_dial_and_only_from_a_peers_box() {
+fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
     let mut world = World::new();
     for owner in [BO, 9] {
         world.boxes.insert((access("one").url, own_box("one", owner, PEER).secret.name()), vec![kept(1)]);
@@ -203,7 +203,25 @@ fn a_kept_post_comes_before_a_failed_dial_and_only_from_a_peers_box() {
     world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))), world.now);
     world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", BO, PEER))), world.now);
     world.order(BO, Order::Dialled { outbound_id: DIAL, is_up: false });
-    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }, Event::DialFailed { .. }]));
+    assert!(matches!(
+        world.events(BO)[..],
+        [Event::Collected { .. }, Event::CollectedAtCounter { .. }, Event::DialFailed { .. }]
+            | [Event::CollectedAtCounter { .. }, Event::Collected { .. }, Event::DialFailed { .. }]
+    ));
+}
+
+#[test]
+fn a_crowded_market_that_ends_each_wait_at_once_is_asked_once_a_second() {
+    let mut world = World::new();
+    world.is_crowded = true;
+    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    let before = world.calls[BO];
+    world.pass(60 * PAUSE_MIN);
+    assert_eq!(world.calls[BO] - before, 60);
+
+    world.put("one", BO, kept(1));
+    world.pass(PAUSE_MIN);
+    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
 }
 
 #[test]
@@ -232,9 +250,13 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
 fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
     let mut world = World::new();
     (10..40).for_each(|owner| world.errand(BO, Errand::Open(own_box("one", owner, PEER))));
+    world.box_news.clear();
     world.boxes.clear();
     world.pass(2 * REOPEN_AFTER);
     assert_eq!((world.boxes.len(), world.waiting.len()), (30, 1));
+
+    let missing = world.box_news.iter().filter(|event| matches!(event, Event::BoxMissing { .. })).count();
+    assert_eq!((missing, world.box_news.len()), (30, 60));
 }
 
 #[test]

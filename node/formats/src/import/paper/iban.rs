@@ -18,11 +18,16 @@ const LISTED_MAX: usize = 16;
 pub fn parse(text: &str) -> Option<String> {
     let iban = text.split_whitespace().collect::<String>().to_ascii_uppercase();
     let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else { return None };
-    let rest = iban[4..].chars().chain(iban[..4].chars()).try_fold(0, |rest, letter| {
+    let rest = modulo_97(iban[4..].chars().chain(iban[..4].chars()));
+    (rest == Some(1) && LENGTHS.contains(&iban.len())).then_some(iban)
+}
+
+/// The remainder of a number in which each letter stands for two digits, from 10 for A.
+fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
+    letters.try_fold(0, |rest, letter| {
         let value = letter.to_digit(36)?;
         Some((rest * if value < 10 { 10 } else { 100 } + value) % 97)
-    });
-    (rest == Some(1) && LENGTHS.contains(&iban.len())).then_some(iban)
+    })
 }
 
 /// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his behind the real one.
@@ -32,17 +37,88 @@ pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<Strin
     Some(all.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
 }
 
-/// The IBANs of SEPA in a text whose writer may want to hide one, by gaps, by letters around it or by wide characters.
+/// The accounts in a text whose writer may want to hide one, each once and as an IBAN.
 ///
-/// It also finds one in about a hundred other long numbers that follow the code of a country.
+/// It finds an IBAN of SEPA despite gaps, words between its groups, letters around it or wide characters. It finds any
+/// other IBAN in its usual forms, and a French RIB. It also finds one in about a hundred other numbers of such a
+/// length.
 #[must_use]
 pub fn find_disguised(text: &str) -> Vec<String> {
-    /// Every IBAN of SEPA has this many digits, and few runs of words do.
-    const DIGITS_MIN: usize = 10;
-    let packed: String = text.nfkc().filter(char::is_ascii_alphanumeric).collect::<String>().to_ascii_uppercase();
+    let text: String = text.nfkc().collect();
+    let capitals = text.to_ascii_uppercase();
+    let groups =
+        Vec::from_iter(capitals.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|it| !it.is_empty()));
+    // "At", "be" and "no" are words too, so a country's code counts only before its two check digits.
+    let is_country = |at: usize| {
+        length_in(groups[at]).is_some() && groups.get(at + 1).is_some_and(|next| next.len() == 2 && has_digit(next))
+    };
+    let without_words: String =
+        (0..groups.len()).filter(|at| has_digit(groups[*at]) || is_country(*at)).map(|at| groups[at]).collect();
+
+    let mut found = find_packed(&groups.concat());
+    found.extend(find_packed(&without_words));
+    found.extend(find(&text).into_iter().filter(|iban| has_enough_digits(iban)));
+    found.extend(parse(&text));
+    for rib in ribs_in(&groups) {
+        if !found.iter().any(|iban| iban.contains(&rib)) {
+            found.extend(modulo_97(rib.chars().chain("FR00".chars())).map(|rest| format!("FR{:02}{rib}", 98 - rest)));
+        }
+    }
+
+    let mut seen = HashSet::new();
+    found.retain(|iban| seen.insert(iban.clone()));
+    found
+}
+
+fn has_digit(group: &str) -> bool {
+    group.contains(|letter: char| letter.is_ascii_digit())
+}
+
+/// Every IBAN of SEPA has ten digits, and few runs of words do.
+fn has_enough_digits(candidate: &str) -> bool {
+    candidate.bytes().filter(u8::is_ascii_digit).count() >= 10
+}
+
+/// The French RIBs among groups of capitals and digits: in any groups that follow each other, or in their four parts
+/// with words between them.
+fn ribs_in(groups: &[&str]) -> Vec<String> {
+    /// The lengths of the bank's code, the branch's code, the account's number and the key.
+    const PARTS: [usize; 4] = [5, 5, 11, 2];
+    const LENGTH: usize = 23;
+
+    let mut candidates = Vec::new();
+    for first in 0..groups.len() {
+        let mut joined = String::new();
+        for group in groups[first..].iter().take_while(|group| has_digit(group) || group.len() == 1) {
+            joined.push_str(group);
+            if joined.len() >= LENGTH {
+                break;
+            }
+        }
+        candidates.push(joined);
+    }
+    let numbers = Vec::from_iter(groups.iter().copied().filter(|group| has_digit(group)));
+    let parted = numbers.windows(PARTS.len()).filter(|parts| parts.iter().map(|part| part.len()).eq(PARTS));
+    candidates.extend(parted.map(<[&str]>::concat));
+
+    candidates.retain(|candidate| candidate.len() == LENGTH && has_rib_key(candidate));
+    candidates
+}
+
+/// Whether 23 capitals and digits are a multiple of 97. Only the account's number may hold letters.
+fn has_rib_key(rib: &str) -> bool {
+    /// What the letters from A to Z count.
+    const DIGITS: &[u8; 26] = b"12345678912345678923456789";
+    let digit = |byte: u8| char::from(if byte.is_ascii_digit() { byte } else { DIGITS[usize::from(byte - b'A')] });
+    let is_shaped = rib[..10].bytes().chain(rib[21..].bytes()).all(|byte| byte.is_ascii_digit());
+    is_shaped && modulo_97(rib.bytes().map(digit)) == Some(0)
+}
+
+/// The IBANs of SEPA anywhere in a run of capitals and digits.
+fn find_packed(packed: &str) -> Vec<String> {
     let beginning_at = |start: usize| {
         let candidate = packed.get(start..start + length_in(packed.get(start..start + 2)?)?)?;
-        if candidate.bytes().filter(u8::is_ascii_digit).count() < DIGITS_MIN {
+        if !has_enough_digits(candidate) {
             return None;
         }
         parse(candidate)

@@ -18,6 +18,7 @@ pub fn routes() -> Routes {
         .get_post(HERE, show, name)
         .get(FILE, download)
         .post("/shop/domain/check", check)
+        .post("/shop/domain/key", replace_key)
         .post("/shop/domain/remove", remove)
 }
 
@@ -53,6 +54,8 @@ async fn screen(context: &PageContext, typed: &str) -> PageResult {
             @let warning = paragraph("page-serve-site-remove-what");
             div.part {
                 (context.drawer("page-serve-site-other", HERE, "page-go-on", input))
+                @let why = paragraph("page-serve-site-key-what");
+                (context.drawer("page-serve-site-key", "/shop/domain/key", "page-serve-site-key", why))
                 (context.drawer("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
             }
         } @else {
@@ -115,6 +118,12 @@ async fn name(mut context: PageContext, sent: FormData) -> PageResult {
             screen(&context, sent.one("site")).await
         }
     }
+}
+
+async fn replace_key(context: PageContext) -> PageResult {
+    let Some(own) = own(&context).await? else { return Ok(go(HERE)) };
+    context.call_or_back(ProveDomain::new(own.domain).new_key(true), HERE).await?;
+    Ok(context.tell(HERE, late("domain-new-key")))
 }
 
 async fn check(context: PageContext) -> PageResult {

@@ -30,6 +30,31 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
 }
 
 #[test]
+fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_served() {
+    let site = Site::new();
+    site.add_shard(1);
+    assert!(site.database.put_company_row("code/1", 0, b"first").unwrap());
+    assert!(site.database.put_company_row("code/1", 1, b"second").unwrap());
+    let new = || Secret::of(&[8; 32]).unwrap();
+    let open = |secret| Database::open(target(site.port, &site.name), secret);
+
+    let writer = site.writer();
+    assert_eq!(site.database.replace_secret(&new()), Ok(false));
+    assert_eq!(open(new()).err(), Some(DatabaseError::WrongSecret));
+    writer.release();
+
+    assert_eq!(site.database.replace_secret(&new()), Ok(true));
+    assert_eq!(open(secret()).err(), Some(DatabaseError::WrongSecret));
+    assert_eq!(site.database.vault(1).err(), Some(DatabaseError::Damaged("vault")));
+    let database = open(new()).unwrap();
+    assert_eq!(**database.vault(1).unwrap(), *super::VAULT);
+    assert_eq!(**database.settings(0).unwrap(), *b"the settings");
+    let rows = database.company_rows(&BTreeMap::new()).unwrap();
+    assert_eq!((rows.len(), rows[0].version, &rows[0].value[..]), (1, 2, &b"second"[..]));
+    assert!(database.put_company_row("code/1", 2, b"third").unwrap());
+}
+
+#[test]
 fn a_secret_is_the_same_with_a_line_end_and_a_short_one_is_none() {
     let key = |content: &str| Secret::of(content.as_bytes()).map(|secret| *secret.derive("test").expose());
     let text = "0123456789abcdef".repeat(4);

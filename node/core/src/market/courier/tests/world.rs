@@ -54,8 +54,12 @@ pub struct World {
     dead: BTreeSet<MarketUrl>,
     /// Whether the markets store every post twice.
     pub repeats: bool,
+    /// Whether the markets answer every read at once.
+    pub is_crowded: bool,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
+    /// What the offices have said of their boxes. It is kept apart from the events of links and posts.
+    pub box_news: Vec<Event>,
 }
 
 fn office() -> Office {
@@ -65,7 +69,18 @@ fn office() -> Office {
 impl World {
     pub fn new() -> Self {
         let (now, offices, boxes, dead) = (Instant::now(), [office(), office()], BTreeMap::new(), BTreeSet::new());
-        Self { now, offices, boxes, waiting: Vec::new(), dead, repeats: false, calls: [0; 2], posted_bytes: 0 }
+        Self {
+            now,
+            offices,
+            boxes,
+            waiting: Vec::new(),
+            dead,
+            repeats: false,
+            is_crowded: false,
+            calls: [0; 2],
+            posted_bytes: 0,
+            box_news: Vec::new(),
+        }
     }
 
     /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
@@ -154,6 +169,7 @@ impl World {
             for (who, market, call) in std::mem::take(&mut self.waiting) {
                 if let Some(outcome) = self.answer(&market, &call) {
                     self.offices[who].outcome(&market, outcome, self.now);
+                    self.take_box_news(who);
                     is_quiet = false;
                 } else {
                     self.waiting.push((who, market, call));
@@ -165,12 +181,23 @@ impl World {
         }
     }
 
+    fn take_box_news(&mut self, who: usize) {
+        for event in self.events(who) {
+            if matches!(event, Event::BoxOpened { .. } | Event::BoxMissing { .. }) {
+                self.box_news.push(event);
+            } else {
+                self.offices[who].out.events.push_back(event);
+            }
+        }
+    }
+
     fn answer(&mut self, market: &MarketUrl, call: &Call) -> Option<Outcome> {
         let alive = if self.dead.contains(market) { Err(MarketError::Unreachable) } else { Ok(()) };
         Some(match call {
             Call::Read { number, boxes, wait } => {
                 let mail = alive.map(|()| self.mail(market, boxes));
-                (wait.is_zero() || mail != Ok(Mail::default())).then_some(Outcome::Read { number: *number, mail })?
+                (wait.is_zero() || self.is_crowded || mail != Ok(Mail::default()))
+                    .then_some(Outcome::Read { number: *number, mail })?
             }
             Call::Open(secret) => {
                 self.boxes.entry((market.clone(), secret.name())).or_default();

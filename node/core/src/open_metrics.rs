@@ -3,7 +3,7 @@
 //! Names and labels are `'static`, so that no name of a person, field or system can become one.
 //!
 //! ```
-//! use allod_company::gateway::open_metrics::Metrics;
+//! use allod_core::open_metrics::Metrics;
 //!
 //! let mut metrics = Metrics::default();
 //! metrics.gauge("purges_waiting", "People who wait to hear that their copies were dropped", 3);
@@ -76,7 +76,7 @@ impl Metrics {
     }
 
     /// Adds a metric that is kept between answers.
-    pub(super) fn add(&mut self, name: &'static str, help: &'static str, metric: impl Metric) {
+    pub fn add(&mut self, name: &'static str, help: &'static str, metric: impl Metric) {
         self.0.register(name, help, metric);
     }
 

@@ -1,15 +1,16 @@
 //! Measures free disk space, and tells the engine when it runs short.
 //!
 //! The last part of the disk is kept for the owner. Otherwise a peer could fill it, and the node could no longer revoke
-//! anything. [`super::disk_reserve`] protects against other programs that fill the disk.
+//! anything. On a phone, the disk is what the browser lets the app store.
 
+#[cfg(not(target_arch = "wasm32"))]
 use std::path::Path;
 
-use allod_core::limits::{
-    FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE,
-};
+#[cfg(not(target_arch = "wasm32"))]
 use allod_platform::disk;
 use allod_protocol::step::event::Event;
+
+use crate::limits::{FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
 
 /// The size and free space of the disk that holds a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,7 @@ pub struct Space {
 
 impl Space {
     /// Measures the disk that holds this directory. Returns `None` if the system call fails.
+    #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn under(dir: &Path) -> Option<Self> {
         disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self { free_bytes, whole_bytes })
@@ -28,6 +30,7 @@ impl Space {
 
     /// Whether a file fits into a directory. On the home's own disk the reserve must stay free, because a node stops
     /// when its disk is full. Many network file systems report no size, and there only the write can fail.
+    #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn fits(directory: &Path, size_bytes: u64, home: &Path) -> bool {
         Self::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {
@@ -55,7 +58,7 @@ impl Space {
         self.free_bytes < FULL_BELOW_BYTES.min(self.whole_bytes / 8)
     }
 
-    /// The size of a complete [`super::disk_reserve::Reserve`] on this disk.
+    /// The size of a complete reserve file on this disk.
     #[must_use]
     pub fn reserve_bytes(self) -> u64 {
         RESERVE_MAX_BYTES.min(self.whole_bytes / 4)
@@ -157,9 +160,9 @@ mod tests {
 
     #[test]
     fn the_space_under_a_directory_is_told() {
-        let outside = tempfile::tempdir().unwrap();
-        let space = Space::under(outside.path()).unwrap();
+        let outside = std::env::temp_dir();
+        let space = Space::under(&outside).unwrap();
         assert!(space.whole_bytes > space.free_bytes && space.free_bytes > 0);
-        assert_eq!(Space::under(&outside.path().join("nowhere")), None);
+        assert_eq!(Space::under(&outside.join("allod-nowhere")), None);
     }
 }

@@ -1,0 +1,216 @@
+//! What a home remembers of its backups at markets.
+
+use allod_core::market::json::BackupVersion;
+use allod_protocol::{
+    model::{codec::Coded, market::MarketUrl, time::Timestamp},
+    operations::revision::Revision,
+    step::{
+        table::Key,
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+};
+use itertools::Itertools;
+use serde::{Deserialize, Serialize};
+
+use super::snapshot::Marks;
+use crate::server::{Api, Reply};
+
+const ROW: &str = "market-backup/plan";
+const FORMER_ROW: &str = "market-backup";
+
+/// The markets that the person chose, and what each market may have.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Plan {
+    /// It is empty while backups are off.
+    pub(super) chosen: Vec<MarketUrl>,
+    /// When she last chose, on this device.
+    pub(super) since: Timestamp,
+    /// One at a market that is no longer among the [`Plan::targets`] is still to be deleted.
+    pub(super) replicas: Vec<Replica>,
+}
+
+impl Coded for Plan {}
+
+/// The backup at one market.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Replica {
+    pub(super) market: MarketUrl,
+    /// The highest version that this home may have sent. It is stored before the upload, so a higher one at the market
+    /// is another device's.
+    pub(super) version: Version,
+    /// The last upload that the market confirmed.
+    pub(super) stored: Option<Stored>,
+    /// The marks of a home that was too large.
+    pub(super) too_large: Option<Marks>,
+    /// Its first upload got no answer, so an earlier backup there is not ours to delete.
+    pub(super) is_tentative: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) struct Stored {
+    pub(super) version: Version,
+    pub(super) at: Timestamp,
+    pub(super) marks: Marks,
+    /// The peers of whom something was left out.
+    pub(super) shortened: Vec<String>,
+}
+
+/// Orders the uploads of all devices that have the same 24 words.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Version {
+    /// The time in milliseconds at which she chose the market on the uploading device, so her latest choice wins.
+    pub(super) era: u64,
+    pub(super) upload: u64,
+}
+
+impl Version {
+    pub(super) fn first(since: Timestamp) -> Self {
+        Self { era: since.as_millis(), upload: 0 }
+    }
+
+    pub(super) fn next(self) -> Self {
+        Self { upload: self.upload.saturating_add(1), ..self }
+    }
+
+    /// The start of an era after this one, whatever the clock of the device that began it showed.
+    pub(super) fn next_era(self) -> Self {
+        Self { era: self.era.saturating_add(1), upload: 0 }
+    }
+}
+
+impl From<Version> for BackupVersion {
+    fn from(Version { era, upload }: Version) -> Self {
+        Self(u128::from(era) << 64 | u128::from(upload))
+    }
+}
+
+impl From<BackupVersion> for Version {
+    fn from(BackupVersion(both): BackupVersion) -> Self {
+        let half = |bits: u128| u64::try_from(bits & u128::from(u64::MAX)).expect("it was masked");
+        Self { era: half(both >> 64), upload: half(both) }
+    }
+}
+
+impl Plan {
+    pub(super) async fn load(api: &Api) -> Reply<Self> {
+        api.step(|tx| match tx.get(&Key::meta(ROW))? {
+            Some(plan) => Ok(plan),
+            None => Ok(tx.get::<FormerChoice>(&Key::meta(FORMER_ROW))?.map(Self::from).unwrap_or_default()),
+        })
+        .await
+    }
+
+    pub(super) async fn save(&self, api: &Api) -> Reply<()> {
+        api.output(Save(self.clone())).await
+    }
+
+    /// The markets that should have a backup: those that she chose for it, and then `ours`, which are all her own.
+    pub(super) fn targets(&self, ours: &[MarketUrl]) -> Vec<MarketUrl> {
+        if self.chosen.is_empty() {
+            return Vec::new();
+        }
+        self.chosen.iter().chain(ours).unique().cloned().collect()
+    }
+
+    /// The backups that are still to be deleted.
+    pub(super) fn leftovers(&self, targets: &[MarketUrl]) -> Vec<Replica> {
+        self.replicas.iter().filter(|replica| !targets.contains(&replica.market)).cloned().collect()
+    }
+
+    pub(super) fn find(&self, market: &MarketUrl) -> Option<&Replica> {
+        self.replicas.iter().find(|replica| replica.market == *market)
+    }
+
+    /// The backup at a market, which is added if it is new.
+    pub(super) fn replica(&mut self, market: &MarketUrl) -> &mut Replica {
+        let place = self.replicas.iter().position(|replica| replica.market == *market).unwrap_or_else(|| {
+            let version = Version::first(self.since);
+            let market = market.clone();
+            self.replicas.push(Replica { market, version, stored: None, too_large: None, is_tentative: false });
+            self.replicas.len() - 1
+        });
+        &mut self.replicas[place]
+    }
+
+    /// Makes this the device whose backups count from `now` on, at these markets.
+    pub(super) fn take_over(&mut self, markets: &[MarketUrl], now: Timestamp) {
+        self.since = now;
+        for market in markets {
+            let replica = self.replica(market);
+            replica.version = replica.version.max(Version::first(now));
+            replica.is_tentative = false;
+        }
+    }
+}
+
+#[derive(Debug)]
+struct Save(Plan);
+
+impl Task for Save {
+    type Output = ();
+    // A revocation on a full disk must reach the backup too.
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        tx.delete(&Key::meta(FORMER_ROW));
+        tx.put(&Key::meta(ROW), &self.0);
+        Ok(Revision::begin(tx)?)
+    }
+}
+
+/// The row of an earlier release, which kept one backup without a version.
+#[derive(Serialize, Deserialize)]
+struct FormerChoice {
+    market: Option<MarketUrl>,
+    stored: Option<(Timestamp, [[u8; 32]; 2])>,
+    too_large: Option<[[u8; 32]; 2]>,
+    deleting: Vec<MarketUrl>,
+}
+
+impl Coded for FormerChoice {}
+
+impl From<FormerChoice> for Plan {
+    /// Of two such devices, the one that stored a backup last counts as the newer.
+    fn from(former: FormerChoice) -> Self {
+        let at = former.stored.map(|(at, _)| at);
+        let since = at.unwrap_or_default();
+        let mut plan = Self { chosen: Vec::from_iter(former.market.clone()), since, replicas: Vec::new() };
+        for market in &former.deleting {
+            plan.replica(market);
+        }
+        if let Some(market) = &former.market {
+            let version = Version::first(since);
+            plan.replica(market).stored =
+                at.map(|at| Stored { version, at, marks: Marks::default(), shortened: Vec::new() });
+        }
+        plan
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_choice_of_an_earlier_release_is_kept() {
+        #[derive(Clone, Copy, Serialize, Deserialize)]
+        struct Digests {
+            present: [u8; 32],
+            ended: [u8; 32],
+        }
+        #[derive(Serialize, Deserialize)]
+        struct Written(Option<MarketUrl>, Option<(Timestamp, Digests)>, Option<Digests>, Vec<MarketUrl>);
+        impl Coded for Written {}
+
+        let [kept, left] = ["kept.example", "left.example"].map(|host| MarketUrl::parse(host).unwrap());
+        let at = Timestamp::from_millis(1_795_507_200_820);
+        let digests = Digests { present: [1; 32], ended: [2; 32] };
+        let written = Written(Some(kept.clone()), Some((at, digests)), Some(digests), vec![left.clone()]).encode();
+
+        let plan = Plan::from(FormerChoice::decode(&written).unwrap());
+        assert_eq!(plan.find(&kept).unwrap().stored.as_ref().unwrap().at, at);
+        assert_eq!(plan.leftovers(&plan.targets(&[]))[0].market, left);
+        assert_eq!(plan.chosen, [kept]);
+    }
+}

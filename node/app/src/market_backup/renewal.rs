@@ -1,0 +1,282 @@
+//! Checks, renews and deletes the backup at each market.
+//!
+//! Every upload and deletion first asks the market for its version, and names that as the expected one. A version above
+//! our own is another device's, and is left alone.
+
+use std::{collections::HashMap, sync::Mutex, time::Duration};
+
+use allod_core::{
+    market::{
+        client::{Client, MarketError},
+        json::{BACKUP_MAX_BYTES, BACKUP_ROOM_LIMITS, BackupVersion, ProblemCode},
+    },
+    system::locked,
+};
+use allod_protocol::{
+    model::{
+        market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
+        time::Timestamp,
+    },
+    peer::markets::Markets,
+};
+
+use super::{
+    plan::{Plan, Replica, Stored, Version},
+    snapshot::{self, Marks},
+};
+use crate::server::{Api, Reply};
+
+/// A backup is renewed after this even if nothing has changed, since a market removes old ones.
+const RENEWED_AFTER: Duration = Duration::from_secs(30 * 86_400);
+/// A node that keeps running asks its markets again after this.
+const CHECKED_EVERY: Duration = Duration::from_secs(6 * 3_600);
+/// Uploads for changes that are not hers average one byte in this many milliseconds, which is 27 MiB a day. So a peer
+/// can't use up the 128 MiB that a market allows her address.
+const PACE_MS_PER_BYTE: u64 = 3;
+/// How much of that pace can be saved up, which is about two of the largest backups.
+const PACE_SAVED_UP: Duration = Duration::from_secs(8 * 3_600);
+/// How often a backup for which a market has no room is shortened further.
+const SHORTENINGS_MAX: usize = 4;
+
+/// What a market last showed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Finding {
+    /// It has our last upload.
+    Ours,
+    /// It has none, or an older one.
+    Lacking,
+    /// It has a newer one from another device.
+    Newer,
+    Failing,
+    /// It is one of her markets, and its program keeps no backups.
+    KeepsNone,
+}
+
+/// What the routes share with the task. It is in memory alone, so each start knows nothing until a market has answered.
+#[derive(Default)]
+pub(super) struct Work {
+    /// Held during each change of the plan and each call to a market.
+    pub(super) turn: tokio::sync::Mutex<()>,
+    findings: Mutex<HashMap<MarketUrl, (Finding, Timestamp)>>,
+    paced_until: Mutex<Timestamp>,
+}
+
+impl Work {
+    pub(super) fn finding(&self, market: &MarketUrl) -> Option<Finding> {
+        locked(&self.findings).get(market).map(|(finding, _)| *finding)
+    }
+
+    pub(super) fn note(&self, market: &MarketUrl, finding: Finding, now: Timestamp) {
+        locked(&self.findings).insert(market.clone(), (finding, now));
+    }
+
+    pub(super) fn forget_findings(&self) {
+        locked(&self.findings).clear();
+    }
+
+    /// The time until changes that are not hers may be uploaded again.
+    pub(super) fn paced_for(&self, now: Timestamp) -> Duration {
+        locked(&self.paced_until).since(now)
+    }
+
+    fn recent_finding(&self, market: &MarketUrl, now: Timestamp) -> Option<Finding> {
+        let (finding, at) = *locked(&self.findings).get(market)?;
+        if at <= now && now.since(at) < CHECKED_EVERY { Some(finding) } else { None }
+    }
+
+    fn pace(&self, size_bytes: usize, now: Timestamp) {
+        let mut until = locked(&self.paced_until);
+        let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
+        *until = from.after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE));
+    }
+}
+
+/// Her backup's place at one market.
+pub(super) struct Place {
+    pub(super) client: Client,
+    secret: BoxSecret,
+}
+
+impl Place {
+    pub(super) async fn at(api: &Api, market: &MarketUrl) -> Reply<Self> {
+        let ours = api.output(Markets::List).await?.into_iter().find(|ours| ours.url == *market);
+        let named_by = NamedBy::Us { proxy: ours.and_then(|ours| ours.proxy) };
+        let client = api.markets().get(&MarketAccess { url: market.clone(), named_by });
+        let url = market.clone();
+        let secret = api.step(move |tx| Ok(BoxSecret::of_backup(&tx.snapshot().1.backup_key(), &url))).await?;
+        Ok(Self { client, secret })
+    }
+
+    pub(super) async fn version(&self) -> Reply<Version> {
+        let version = self.client.backup_version(&self.secret).await;
+        version.map(Version::from).map_err(|error| error.at(self.client.url()))
+    }
+
+    async fn delete(&self, found: Version) -> Reply<()> {
+        match self.client.delete_backup(&self.secret, found.into()).await {
+            // Such a market has no route for backups.
+            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(()),
+            deleted => deleted.map_err(|error| error.at(self.client.url())),
+        }
+    }
+}
+
+/// Brings the backup at one market up to date, as far as that is due, and notes what the market showed.
+pub(super) async fn renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+    let outcome = check_and_renew(api, plan, market).await;
+    if outcome.is_err() {
+        api.kept::<Work>().note(market, Finding::Failing, api.now());
+    }
+    outcome
+}
+
+async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+    let work = api.kept::<Work>();
+    let marks = Marks::of(api).await?;
+    let replica = plan.replica(market).clone();
+    let is_too_large = replica.too_large.is_some_and(|known| !known.differ_by_her(marks));
+    let is_due = !is_too_large && is_due(&replica, marks, &work, api.now());
+    match work.recent_finding(market, api.now()) {
+        Some(Finding::Newer | Finding::KeepsNone) => return Ok(()),
+        Some(Finding::Ours) if !is_due => return Ok(()),
+        Some(Finding::Lacking) if is_too_large => return Ok(()),
+        _ => {}
+    }
+
+    let place = Place::at(api, market).await?;
+    let found = place.version().await?;
+    if found > replica.version {
+        work.note(market, Finding::Newer, api.now());
+        return Ok(());
+    }
+    let is_there = replica.stored.as_ref().is_some_and(|stored| stored.version == found);
+    // A market that took nothing last time has not recovered just because it answers.
+    if is_too_large || is_there && !is_due || work.finding(market) != Some(Finding::Failing) {
+        work.note(market, if is_there { Finding::Ours } else { Finding::Lacking }, api.now());
+    }
+    if is_there && !is_due && !is_too_large {
+        return Ok(());
+    }
+    if !is_too_large && upload(api, plan, &place, found, marks).await? {
+        return Ok(());
+    }
+
+    // Her own data no longer fits. The last backup stays until it would hold something that she has removed.
+    if replica.stored.is_some_and(|stored| stored.marks.removals != marks.removals) {
+        place.delete(found).await?;
+        plan.replica(market).stored = None;
+        plan.save(api).await?;
+        work.note(market, Finding::Lacking, api.now());
+    }
+    Ok(())
+}
+
+fn is_due(replica: &Replica, marks: Marks, work: &Work, now: Timestamp) -> bool {
+    let Some(stored) = &replica.stored else { return true };
+    replica.too_large.is_some()
+        || stored.marks.differ_by_her(marks)
+        || now.since(stored.at) >= RENEWED_AFTER
+        || stored.marks != marks && work.paced_for(now).is_zero()
+}
+
+/// Stores a backup of this moment in place of the `found` one. Returns `false` if the home is too large. `marks` that
+/// are older than the backup only cause one renewal too many.
+async fn upload(api: &Api, plan: &mut Plan, place: &Place, found: Version, marks: Marks) -> Reply<bool> {
+    let work = api.kept::<Work>();
+    let market = place.client.url();
+    let replica = plan.replica(market);
+    let version = replica.version.next();
+    let is_hers = replica.stored.as_ref().is_none_or(|stored| stored.marks.differ_by_her(marks));
+    replica.version = version;
+    replica.is_tentative = false;
+    plan.save(api).await?;
+
+    let at = api.now();
+    let mut max_bytes = BACKUP_MAX_BYTES;
+    let mut no_room = None;
+    for _ in 0..=SHORTENINGS_MAX {
+        let Some(backup) = snapshot::within(api, max_bytes).await? else { break };
+        let size_bytes = backup.bytes.len();
+        match place.client.put_backup(&place.secret, found.into(), version.into(), backup.bytes).await {
+            Ok(()) => {
+                let replica = plan.replica(market);
+                replica.stored = Some(Stored { version, at, marks, shortened: backup.shortened });
+                replica.too_large = None;
+                plan.save(api).await?;
+                work.note(market, Finding::Ours, api.now());
+                if !is_hers {
+                    work.pace(size_bytes, api.now());
+                }
+                return Ok(true);
+            }
+            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) if !plan.chosen.contains(market) => {
+                work.note(market, Finding::KeepsNone, api.now());
+                return Ok(true);
+            }
+            // A proxy in front of the market may take less than the market would.
+            Err(MarketError::Refused { code: ProblemCode::TooLarge, .. }) => {}
+            Err(error) if lacks_room(&error) => no_room = Some(error),
+            Err(error) => return Err(error.at(market)),
+        }
+        max_bytes = size_bytes - 1;
+    }
+    if let Some(error) = no_room {
+        return Err(error.at(market));
+    }
+
+    plan.replica(market).too_large = Some(marks);
+    plan.save(api).await?;
+    if work.finding(market) == Some(Finding::Failing) {
+        work.note(market, Finding::Lacking, api.now());
+    }
+    Ok(false)
+}
+
+fn lacks_room(error: &MarketError) -> bool {
+    matches!(error, MarketError::Refused { limit: Some(name), .. } if BACKUP_ROOM_LIMITS.contains(&name.as_str()))
+}
+
+/// Deletes our backups at the markets that are not among `targets`. Another device's backup stays.
+pub(super) async fn delete_leftovers(api: &Api, plan: &mut Plan, targets: &[MarketUrl]) -> Reply<()> {
+    let mut outcome = Ok(());
+    for replica in plan.leftovers(targets) {
+        match delete(api, &replica).await {
+            Ok(()) => {
+                plan.replicas.retain(|other| other.market != replica.market);
+                plan.save(api).await?;
+            }
+            Err(failure) => outcome = Err(failure),
+        }
+    }
+    outcome
+}
+
+async fn delete(api: &Api, replica: &Replica) -> Reply<()> {
+    let place = Place::at(api, &replica.market).await?;
+    let found = place.version().await?;
+    let is_earlier = found.era < replica.version.era && BackupVersion::from(found) != BackupVersion::NONE;
+    if found > replica.version || replica.is_tentative && is_earlier {
+        return Ok(());
+    }
+    place.delete(found).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn changes_that_are_not_hers_use_a_third_of_what_a_market_allows_in_a_day() {
+        let work = Work::default();
+        let start = Timestamp::from_millis(1_795_507_200_820);
+        let mut uploads = 0;
+        for minute in 0..24 * 60 {
+            let now = start.after(Duration::from_secs(60 * minute));
+            if work.paced_for(now).is_zero() {
+                work.pace(BACKUP_MAX_BYTES, now);
+                uploads += 1;
+            }
+        }
+        assert_eq!(uploads, 10);
+    }
+}

@@ -1,0 +1,33 @@
+-- These were added later, and an earlier program ignores them. So each start makes what is missing.
+
+CREATE TABLE IF NOT EXISTS backups (name BLOB PRIMARY KEY, until INTEGER NOT NULL, weight INTEGER NOT NULL, body BLOB);
+CREATE INDEX IF NOT EXISTS backups_by_until ON backups (until);
+
+-- The weight of all backups, in its only row.
+CREATE TABLE IF NOT EXISTS backup_usage (id INTEGER PRIMARY KEY, weight INTEGER NOT NULL);
+CREATE TRIGGER IF NOT EXISTS backup_added AFTER INSERT ON backups BEGIN
+    INSERT INTO backup_usage VALUES (0, new.weight) ON CONFLICT DO UPDATE SET weight = weight + new.weight;
+END;
+CREATE TRIGGER IF NOT EXISTS backup_removed AFTER DELETE ON backups BEGIN
+    UPDATE backup_usage SET weight = weight - old.weight;
+END;
+
+-- Each backup's version, and the room that it has reserved beyond its weight. That of an earlier program has no row.
+CREATE TABLE IF NOT EXISTS backup_terms (
+    name BLOB PRIMARY KEY REFERENCES backups ON DELETE CASCADE,
+    version BLOB NOT NULL,
+    spare INTEGER NOT NULL
+) WITHOUT ROWID;
+
+-- All of that room, in its only row.
+CREATE TABLE IF NOT EXISTS backup_spare (id INTEGER PRIMARY KEY, spare INTEGER NOT NULL);
+CREATE TRIGGER IF NOT EXISTS backup_terms_added AFTER INSERT ON backup_terms BEGIN
+    INSERT INTO backup_spare VALUES (0, new.spare) ON CONFLICT DO UPDATE SET spare = spare + new.spare;
+END;
+CREATE TRIGGER IF NOT EXISTS backup_terms_removed AFTER DELETE ON backup_terms BEGIN
+    UPDATE backup_spare SET spare = spare - old.spare;
+END;
+
+-- Which kept messages of a box came from the same place. A tag is a hash under a key that is never stored, so it
+-- tells no address, and it differs from box to box.
+CREATE TABLE IF NOT EXISTS senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);

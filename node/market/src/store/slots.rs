@@ -1,0 +1,104 @@
+//! Decides which kept messages a box takes, so that nobody who knows its name can keep a revocation out of it.
+//!
+//! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left in the box. If no
+//! slot is free, it gets that of a message which the box's owner has read, or else one of the sender who holds the
+//! most. So filling a box takes as many addresses as half its slots, and an owner who is away.
+
+use std::{
+    collections::HashMap,
+    hash::{BuildHasher, RandomState},
+};
+
+use allod_protocol::model::market::BoxName;
+use rusqlite::params;
+
+use super::{
+    boxes::KEPT,
+    ledger::{Ledger, millis},
+};
+use crate::{
+    limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_BOX},
+    quota::Address,
+    refusal::{Answer, Refusal},
+};
+
+/// What is known of the boxes' slots in memory alone.
+#[derive(Default)]
+pub(super) struct Slots {
+    /// The key of the senders' tags. After a restart, a sender's new messages form a second group.
+    tags: RandomState,
+    /// How far the owner has read each box that has more kept messages than usual.
+    read_through: HashMap<BoxName, i64>,
+}
+
+impl Slots {
+    pub(super) fn note_read(&mut self, name: BoxName, seq: i64) {
+        self.read_through.entry(name).and_modify(|through| *through = seq);
+    }
+
+    fn follow(&mut self, name: BoxName) {
+        if self.read_through.len() >= KEYS_MAX {
+            self.read_through.clear();
+        }
+        self.read_through.entry(name).or_default();
+    }
+
+    fn tag(&self, name: BoxName, from: Address) -> i64 {
+        self.tags.hash_one((name, from.site())).cast_signed()
+    }
+}
+
+impl Ledger {
+    /// Finds a slot for a new small kept message, if need be by removing another.
+    pub(super) fn make_slot(&mut self, name: BoxName, from: Address) -> Answer<()> {
+        let counts = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
+            WHERE box = ? AND kind = ? AND until > ?";
+        let values = params![KEPT_GRACE_BYTES as i64, name.0, KEPT, millis(self.now())];
+        let (all, small): (i64, i64) = self.rows(counts, values)?.pop().unwrap_or_default();
+        if all.cast_unsigned() >= SENDER_SAFE_SLOTS {
+            self.slots.follow(name);
+        }
+
+        let mut room = SLOTS_A_BOX.allows(all.cast_unsigned() + 1);
+        if room.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
+            room = self.check_room();
+        }
+        let Err(refusal) = room else { return Ok(()) };
+
+        // In a full market a small message must give way, or the number of small ones would grow beyond the reserve.
+        let weight_max = if refusal == Refusal::FULL { KEPT_GRACE_BYTES as i64 } else { i64::MAX };
+        let seq = self.evictable(name, from, weight_max)?.ok_or(refusal)?;
+        self.run("DELETE FROM messages WHERE seq = ?", [seq]).map(drop)
+    }
+
+    /// Notes where the kept message at this position came from.
+    pub(super) fn note_sender(&self, name: BoxName, seq: i64, from: Address) -> Answer<()> {
+        self.run("INSERT INTO senders VALUES (?, ?)", [seq, self.slots.tag(name, from)]).map(drop)
+    }
+
+    /// The position of the kept message that gives way to one from this address.
+    fn evictable(&self, name: BoxName, from: Address, weight_max: i64) -> Answer<Option<i64>> {
+        let kept = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
+            WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
+        let kept: Vec<(i64, Option<i64>)> = self.rows(kept, params![name.0, KEPT, millis(self.now()), weight_max])?;
+        let read_through = self.slots.read_through.get(&name).copied().unwrap_or_default();
+        if let Some((oldest, _)) = kept.first()
+            && *oldest <= read_through
+        {
+            return Ok(Some(*oldest));
+        }
+
+        let mut by_sender = HashMap::<i64, Vec<i64>>::new();
+        for (seq, tag) in kept {
+            if let Some(tag) = tag {
+                by_sender.entry(tag).or_default().push(seq);
+            }
+        }
+        let own = by_sender.get(&self.slots.tag(name, from)).map_or(0, Vec::len) as u64;
+        let Some(most) = by_sender.values().max_by_key(|held| held.len()) else { return Ok(None) };
+        if most.len() as u64 <= SENDER_SAFE_SLOTS.max(own + 1) {
+            return Ok(None);
+        }
+        Ok(most.first().copied())
+    }
+}

@@ -1,0 +1,24 @@
+//! What a line of the audit is about, for the command and the page.
+
+use allod_api::AuditJson;
+use allod_protocol::model::audit::Deed;
+
+use crate::{Lang, Messages};
+
+/// The invoices, records or operations that a line names. `None` if it names fields that were read.
+///
+/// An operation without a message, and a screen, keep the names that the program has for them.
+#[must_use]
+pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
+    let messages = Messages::of(lang);
+    let name = |subject: &String| match subject.split_once('/') {
+        Some((allod_api::INVOICE_KIND, number)) => messages.text(msg!("audit-invoice", number)),
+        _ => {
+            messages.find(&format!("audit-operation-{}", subject.replace('_', "-"))).unwrap_or_else(|| subject.clone())
+        }
+    };
+    match line.deed.known()? {
+        Deed::Gave | Deed::Changed | Deed::Refused => Some(line.paths.iter().map(name).collect()),
+        _ => None,
+    }
+}

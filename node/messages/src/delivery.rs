@@ -1,0 +1,175 @@
+//! Chooses the sentence that says how far a loan, a change or a revocation has come, for every interface.
+//!
+//! Each begins with one of four statuses: not sent yet, waiting at the market, delivered or confirmed. The engine
+//! derives them (`docs/PROTOCOL.md` §15.5), and a word that this release does not know counts as not sent.
+
+use allod_api::{DeviceLoanJson, GrantJson, OptionalWord, PeerJson, ToldJson, UntoldJson, Word};
+use allod_protocol::step::command::{Delivery, GrantState, Hindrance, Purge, Unconfirmed};
+
+use crate::Message;
+
+/// The messages that name several peers at once. Each of the others is about one, and has advice.
+pub const GROUPED: [&str; 4] = ["told-delivered", "told-kept", "told-unanswered", "told-offline"];
+
+/// How far something has come, and what holds it up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub delivery: Delivery,
+    pub because: Option<Hindrance>,
+}
+
+impl Progress {
+    /// What the reply to a command says.
+    #[must_use]
+    pub fn of_reply(told: &ToldJson) -> Self {
+        Self {
+            delivery: told.state.known().unwrap_or(Delivery::Queued),
+            because: told.because.as_ref().and_then(Word::known),
+        }
+    }
+
+    /// The revocations that a peer has not heard of.
+    #[must_use]
+    pub fn of_untold(untold: &UntoldJson) -> Self {
+        let because = if untold.market_failing { Some(Hindrance::Market) } else { None };
+        Self { delivery: known(untold.delivery.as_ref()), because }
+    }
+
+    /// The active loan that has come least far, if any of these is not delivered.
+    #[must_use]
+    pub fn of_loans<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Self> {
+        // While a purge is awaited, a grant's status is that of its end.
+        let active = grants.into_iter().filter(|grant| grant.state == GrantState::Active);
+        let loans = active.filter(|grant| grant.purge != Purge::Awaited);
+        let delivery = loans.filter_map(|grant| grant.delivery.as_ref()?.known()).min()?;
+        if delivery < Delivery::Delivered { Some(Self { delivery, because: None }) } else { None }
+    }
+
+    /// The end of these grants of one peer, with that of the loans which this copy of the home does not know.
+    #[must_use]
+    pub fn of_ends(grants: &[GrantJson], peer: &PeerJson) -> Self {
+        let untold = peer.untold.as_ref();
+        let unlisted = untold.filter(|untold| untold.everything).map(|untold| Self::of_untold(untold).delivery);
+        let delivery = grants.iter().map(end_of).chain(unlisted).min().unwrap_or(Delivery::Delivered);
+        Self { delivery, because: untold.and_then(|untold| Self::of_untold(untold).because) }.with(peer)
+    }
+
+    /// Adds what the peer's present state says about the cause.
+    #[must_use]
+    pub fn with(self, peer: &PeerJson) -> Self {
+        let because = if peer.is_paused() {
+            Some(Hindrance::Paused)
+        } else if peer.unrecognised.is_some() {
+            Some(Hindrance::Unrecognised)
+        } else if peer.online {
+            Some(Hindrance::Unanswered)
+        } else {
+            self.because
+        };
+        Self { because, ..self }
+    }
+
+    /// Whether nothing more is known than that the peer was not reached.
+    #[must_use]
+    pub fn is_unreached(self) -> bool {
+        self.delivery == Delivery::Queued && matches!(self.because, None | Some(Hindrance::Offline))
+    }
+
+    /// The id of the sentence about a loan or a change. It takes the facts that [`Self::of_change`] gives.
+    #[must_use]
+    pub fn id(self) -> &'static str {
+        match (self.delivery, self.because) {
+            (Delivery::Delivered | Delivery::Confirmed, _) => "told-delivered",
+            (Delivery::Kept, _) => "told-kept",
+            (Delivery::Queued, None | Some(Hindrance::Offline)) => "told-offline",
+            (Delivery::Queued, Some(Hindrance::Unanswered)) => "told-unanswered",
+            (Delivery::Queued, Some(Hindrance::Market)) => "told-market",
+            (Delivery::Queued, Some(Hindrance::Unrecognised)) => "told-unrecognised",
+            (Delivery::Queued, Some(Hindrance::Suspended)) => "told-suspended",
+            (Delivery::Queued, Some(Hindrance::Paused)) => "told-paused",
+            (Delivery::Queued, Some(Hindrance::PausedThere)) => "told-paused-there",
+            (Delivery::Queued, Some(Hindrance::Contested)) => "told-contested",
+            (Delivery::Queued, Some(Hindrance::OlderCopy)) => "told-older-copy",
+            (Delivery::Queued, Some(Hindrance::Forked)) => "told-forked",
+        }
+    }
+
+    /// The sentence about a loan, a change or a request to one peer.
+    #[must_use]
+    pub fn of_change(self, peer: &str) -> Message {
+        about(self.id(), peer, &[])
+    }
+
+    /// The sentence about a revocation, which no state of the relationship stops. `markets` are those that we share
+    /// with the peer, as far as the caller knows them.
+    #[must_use]
+    pub fn of_end(self, peer: &str, markets: &[String]) -> Message {
+        let id = match (self.delivery, self.because) {
+            (Delivery::Confirmed, _) => "revoke-purge-confirmed",
+            (Delivery::Delivered, _) => "revoke-heard",
+            (Delivery::Kept, _) => "revoke-kept",
+            (Delivery::Queued, Some(Hindrance::Paused)) => "revoke-doubted",
+            (Delivery::Queued, Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised)) => self.id(),
+            (Delivery::Queued, _) => "revoke-away",
+        };
+        about(id, peer, markets)
+    }
+}
+
+/// The id of the sentence about a loan of another device, or about its end, unless that is delivered.
+#[must_use]
+pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
+    match loan.delivery.as_ref()?.known()? {
+        Delivery::Queued => Some("devices-loan-unsent"),
+        Delivery::Kept if loan.taken_back => Some("devices-loan-end-kept"),
+        Delivery::Kept => Some("devices-loan-kept"),
+        Delivery::Delivered | Delivery::Confirmed => None,
+    }
+}
+
+fn end_of(grant: &GrantJson) -> Delivery {
+    if grant.purge == Purge::Confirmed {
+        Delivery::Confirmed
+    } else if grant.unconfirmed.is(Unconfirmed::Lost) || grant.purge == Purge::None && !grant.is_gift() {
+        // The holder has no copy to be told about.
+        Delivery::Delivered
+    } else {
+        known(grant.delivery.as_ref())
+    }
+}
+
+fn known(delivery: Option<&Word<Delivery>>) -> Delivery {
+    delivery.and_then(Word::known).unwrap_or(Delivery::Queued)
+}
+
+fn about(id: &str, peer: &str, markets: &[String]) -> Message {
+    msg!(id, peer, peers = peer, count = 1_u64, market = markets.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use strum::IntoEnumIterator;
+
+    use super::*;
+    use crate::{Lang, Messages};
+
+    #[test]
+    fn a_revocation_begins_with_its_status_whatever_holds_it_up() {
+        for messages in Lang::iter().map(Messages::of) {
+            for delivery in Delivery::iter() {
+                let status = messages.text(format!("told-word-{}", delivery.as_str()));
+                for because in Hindrance::iter().map(Some).chain([None]) {
+                    let said = messages.text(Progress { delivery, because }.of_end("shop", &[]));
+                    assert!(said.starts_with(&status) && !said.contains('{'), "{because:?}: {said}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_market_that_takes_nothing_is_named_as_the_cause() {
+        let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
+        let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
+        assert!(said.contains("https://one.example, which isn’t working"), "{said}");
+    }
+}

@@ -1,0 +1,167 @@
+//! Decides what a backup holds of each row (`docs/PROTOCOL.md` §21).
+//!
+//! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the keys of sessions,
+//! logs, hints, kept messages and boxes stay out, and so do the values that others have lent to us. A restore replaces
+//! or fetches all of these anyway.
+
+use std::borrow::Cow;
+
+use allod_crypto::{CryptoRng, Vault, Zeroizing};
+
+use crate::{
+    model::codec::Coded,
+    operations::restore::former_keys::FormerKeys,
+    peer::{
+        incarnation::Incarnation,
+        log::{OwnLog, TheirLog},
+        pairing::entrances,
+        relationship::Relationship,
+    },
+    sharing::recalls::Recalls,
+    step::{
+        store::StoreResult,
+        table::{EntryPart, Key, Table},
+        tx::{seal_row, unseal},
+    },
+};
+
+/// The bucket of [`Table::Domains`] in which earlier releases kept signatures that would end a pause.
+const UNSENT_PROOFS: u8 = 4;
+
+/// The stored form in which a backup holds a row, or `None` if the row stays out.
+///
+/// # Errors
+/// [`crate::step::store::StoreFault::Damaged`] if a row that holds keys does not open.
+pub fn export<'row>(
+    vault: &Vault,
+    key: &[u8],
+    stored: &'row [u8],
+    rng: &mut dyn CryptoRng,
+) -> StoreResult<Option<Cow<'row, [u8]>>> {
+    let Some(table) = Table::of(key) else { return Ok(Some(Cow::Borrowed(stored))) };
+    let row = Row { vault, key, stored };
+
+    // No arm is a wildcard, so that a new table can't get into backups without a decision.
+    let is_kept = match table {
+        Table::Relationships => return row.changed(Relationship::blank_live_keys, rng),
+        Table::OwnLogs => return row.changed(OwnLog::blank_chain, rng),
+        Table::TheirLogs => return row.changed(TheirLog::blank_chain, rng),
+        Table::Incarnations => return row.changed(Incarnation::blank_offer, rng),
+        Table::FormerKeys => return row.changed(FormerKeys::blank_keys, rng),
+        Table::Recalls => return row.changed(Recalls::change_slot, rng),
+        Table::HintKeys | Table::Invitations | Table::Postings => false,
+        Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
+        Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
+        Table::PairingBoxes => key == Key::pairing_boxes(entrances::COUNTER).as_bytes(),
+        Table::Domains => Key::bucket_of(key) != Some(UNSENT_PROOFS),
+        Table::Records
+        | Table::Versions
+        | Table::LongValues
+        | Table::Tombstones
+        | Table::Meta
+        | Table::Petnames
+        | Table::Chosen
+        | Table::Routes
+        | Table::EntryKeys
+        | Table::ForkProofs
+        | Table::Grants
+        | Table::EndedGrants
+        | Table::GrantIds
+        | Table::Followers
+        | Table::Readable
+        | Table::Due
+        | Table::Flights
+        | Table::Ends
+        | Table::Asks
+        | Table::EndedAsks
+        | Table::AskIds
+        | Table::Uses
+        | Table::UseReports
+        | Table::Jobs
+        | Table::Waiting
+        | Table::LogIds
+        | Table::Overdue
+        | Table::ImportDigests
+        | Table::Identities
+        | Table::Imports
+        | Table::ImportPages
+        | Table::LentOnce
+        | Table::About
+        | Table::Among
+        | Table::Suspended
+        | Table::Terms
+        | Table::Vocabularies
+        | Table::Backlogs
+        | Table::Concerns
+        | Table::OnceVersions
+        | Table::Gifts
+        | Table::Cases
+        | Table::EndedCases
+        | Table::CaseIds
+        | Table::Rights
+        | Table::Ruled
+        | Table::Breaches
+        | Table::Agents
+        | Table::AgentVaults
+        | Table::AgentRows
+        | Table::Acceptance
+        | Table::Feed
+        | Table::Listed
+        | Table::Activity
+        | Table::Systems
+        | Table::HeldPurges
+        | Table::SystemParts
+        | Table::Arrivals
+        | Table::Mirror
+        | Table::ApiKeys
+        | Table::Codes
+        | Table::Scanned
+        | Table::Downloads
+        | Table::Downloaded
+        | Table::AwaitedTerms
+        | Table::Boxed
+        | Table::Wishes
+        | Table::WishOffers
+        | Table::FollowedOffers
+        | Table::Offers
+        | Table::OfferIndex
+        | Table::RecordPacks
+        | Table::IdentityPacks
+        | Table::Agreed
+        | Table::Unpublished
+        | Table::Files
+        | Table::FileParts
+        | Table::Devices
+        | Table::Messages
+        | Table::Threads
+        | Table::ThreadPlaces
+        | Table::Logins
+        | Table::Audit
+        | Table::AuditOrder
+        | Table::Calls
+        | Table::CallEnds
+        | Table::LogStarts
+        | Table::UseTotals
+        | Table::LostBoxes => true,
+    };
+    Ok(is_kept.then_some(Cow::Borrowed(stored)))
+}
+
+struct Row<'a> {
+    vault: &'a Vault,
+    key: &'a [u8],
+    stored: &'a [u8],
+}
+
+impl Row<'_> {
+    fn changed<'any, T: Coded>(
+        &self,
+        change: fn(&mut T, &mut dyn CryptoRng),
+        rng: &mut dyn CryptoRng,
+    ) -> StoreResult<Option<Cow<'any, [u8]>>> {
+        let mut row: T = unseal(self.vault, self.key, self.stored)?;
+        change(&mut row, rng);
+        let plain = Zeroizing::new(row.encode());
+        Ok(Some(Cow::Owned(seal_row(self.vault, self.key, &plain, rng))))
+    }
+}

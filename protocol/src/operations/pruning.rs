@@ -1,0 +1,246 @@
+//! Chooses the rows of a backup that has a size limit, so that nothing that a peer sends can crowd out the rest.
+//!
+//! Gifts that the person never accepted are always left out. If the rest is still too large, the heaviest [`Part`] of
+//! any peer goes, and then the next, until it fits. Relationships, the positions of their logs, her own grants and all
+//! that she typed or imported always stay. So a home that is restored from these rows reconnects and takes back like
+//! any other, and its peers resend what is still open.
+//!
+//! The home itself is not changed: the deletions are made in a transaction that is never committed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::{
+    exchanges::{
+        rights::{Request, rows::Slot},
+        threads,
+    },
+    model::id::{GrantId, RelationshipId},
+    peer::{
+        backlog::Backlog,
+        case::{Case, Shelf},
+        incarnation,
+        log::{self, pruned},
+        relationship::Relationship,
+    },
+    sharing::{
+        ask::Ask,
+        gift::pruning::{self as gifts, GivenRecord},
+        grant::{Grant, forget_end},
+    },
+    step::{
+        job::Job,
+        store::{Batch, Overlay, StoreResult, View},
+        table::{Key, Table},
+        tx::{StepResult, Tx},
+    },
+};
+
+/// What a backup spends on a row beside its key and its value.
+const ROW_OVERHEAD_BYTES: usize = 6;
+/// The newest entries that stay of a pruned log that is in use. That is about fifty usual ones.
+const LOG_TAIL_BYTES: usize = 24 * 1024;
+/// A peer's value may have 256 KiB, so a page has 64 MiB at most.
+const ROWS_AT_ONCE: usize = 256;
+
+/// The rows of a backup.
+#[derive(Debug)]
+pub struct Pruned {
+    /// What an empty store needs to become the pruned home.
+    pub rows: Batch,
+    /// The names of the peers of whom more than unaccepted gifts was left out.
+    pub peers: BTreeSet<String>,
+}
+
+/// What can be left out of one relationship.
+#[derive(Clone, Copy)]
+enum Part {
+    /// The older entries of both logs, since a peer can make us answer, and its reports of uses.
+    History,
+    /// The messages that it wrote.
+    Messages,
+    /// The asks that got no grant, and what it lends or is giving.
+    Cases,
+    /// The values that it gave, also in answer to a request.
+    Gifts,
+}
+
+/// The rows of this home that fit into `max_bytes`, or `None` if the person's own data does not.
+///
+/// It reads all that is stored, so its time grows with what peers have sent.
+pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
+    let (home, _) = tx.snapshot();
+    let peers = Relationship::all(tx)?;
+    let given = gifts::by_giver(tx, &answers(tx)?)?;
+    let of = |peer: &Relationship| given.get(&peer.id).map_or(&[][..], Vec::as_slice);
+
+    let mut writes =
+        trial(tx, home, |tx| given.values().flatten().try_for_each(|record| gifts::drop_unaccepted(tx, record)))?;
+    let mut size_bytes = 0;
+    visit(home, &[], |key, value| size_bytes += row_bytes(&key, &value))?;
+    size_bytes = size_bytes.saturating_add_signed(growth_bytes(home, &writes)?);
+
+    let mut parts = Vec::new();
+    if size_bytes > max_bytes {
+        let view = Overlay::new(home, &writes);
+        for peer in &peers {
+            for part in [Part::History, Part::Messages, Part::Cases, Part::Gifts] {
+                let without = trial(tx, &view, |tx| part.leave_out(tx, peer, of(peer)))?;
+                parts.push((growth_bytes(&view, &without)?, peer, part));
+            }
+        }
+    }
+    parts.retain(|(growth, ..)| *growth < 0);
+    parts.sort_by_key(|(growth, ..)| *growth);
+
+    let mut shortened = BTreeSet::new();
+    for (_, peer, part) in parts {
+        if size_bytes <= max_bytes {
+            break;
+        }
+        // Two givers' records can share a pack, so the part is worked out again on top of the earlier ones.
+        let view = Overlay::new(home, &writes);
+        let without = trial(tx, &view, |tx| part.leave_out(tx, peer, of(peer)))?;
+        size_bytes = size_bytes.saturating_add_signed(growth_bytes(&view, &without)?);
+        writes.append(without);
+        shortened.insert(peer.petname.clone());
+    }
+    if size_bytes > max_bytes {
+        return Ok(None);
+    }
+    Ok(Some(Pruned { rows: rows_after(home, &writes)?, peers: shortened }))
+}
+
+impl Part {
+    fn leave_out(self, tx: &mut Tx<'_>, peer: &Relationship, given: &[GivenRecord]) -> StepResult<()> {
+        match self {
+            Self::History => Ok(drop_history(tx, peer)?),
+            Self::Messages => Ok(threads::drop_received(tx, peer.id)?),
+            Self::Cases => {
+                drop_asks(tx, peer.id)?;
+                Ok(drop_held_grants(tx, peer.id)?)
+            }
+            Self::Gifts => {
+                for request in Request::with(tx, peer.id)? {
+                    clear(tx, &Slot::Arrived.all(request.key()))?;
+                }
+                gifts::drop_all(tx, peer.id, given)
+            }
+        }
+    }
+}
+
+fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let own = log::own(tx, peer)?;
+    let theirs = log::theirs(tx, peer)?;
+    let mut logs = vec![(own.log, own.next, LOG_TAIL_BYTES), (theirs.log, theirs.next, LOG_TAIL_BYTES)];
+    logs.extend(incarnation::former(tx, peer)?.iter().map(|former| (former.log, former.next, 0)));
+
+    for (log, next, kept_bytes) in logs {
+        let log = peer.id.scope(log);
+        pruned::prune(tx, log, next, kept_bytes)?;
+        // One proof of a fork is enough.
+        for proof in tx.keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?.iter().skip(1) {
+            tx.delete(proof);
+        }
+    }
+    Backlog::of(tx, peer.id)?.remove(tx, |_| true)?;
+    clear(tx, &Key::use_reports_of(peer.id))
+}
+
+fn drop_asks(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    for ask in Ask::with(tx, peer)?.iter().filter(|ask| !ask.is_ours() && ask.grant.is_none()) {
+        delete_case(tx, ask, ask.shown.into());
+    }
+    Ok(())
+}
+
+fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    for grant in Grant::with(tx, peer)?.iter().filter(|grant| !grant.is_ours()) {
+        delete_case(tx, grant, grant.shown.into());
+        forget_end(tx, grant);
+        for table in [Table::FieldKeys, Table::Cells] {
+            clear(tx, &Key::table(table).and(grant.scoped().as_bytes()))?;
+        }
+    }
+    for table in [Table::Readable, Table::Uses] {
+        clear(tx, &Key::table(table).and(peer.as_bytes()))?;
+    }
+    for (key, job) in tx.scan_all(&Key::table(Table::Jobs))? {
+        if matches!(job, Job::Purge { relationship, .. } if relationship == peer) {
+            tx.delete(&key);
+        }
+    }
+    Ok(())
+}
+
+fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown: [u8; 16]) {
+    let (peer, id) = case.key();
+    let id: [u8; 16] = id.into();
+    for shelf in [Shelf::Open, Shelf::Ended] {
+        tx.delete(&C::prefix(shelf).and(peer.as_bytes()).and(&id));
+    }
+    tx.delete(&C::prefix(Shelf::Ids).and(&shown));
+}
+
+/// The peer that answers each of our rights requests, by the id under which the answer's values are noted.
+fn answers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
+    let mut answers = BTreeMap::new();
+    for (peer, request) in Request::all(tx)?.iter().map(Case::key) {
+        answers.insert(*peer.scope(GrantId::from_bytes(request.into())).as_bytes(), peer);
+    }
+    Ok(answers)
+}
+
+/// The writes that `work` would make on top of `view`.
+fn trial(tx: &mut Tx<'_>, view: &dyn View, work: impl FnOnce(&mut Tx<'_>) -> StepResult<()>) -> StepResult<Batch> {
+    let (_, vault) = tx.snapshot();
+    let mut scratch = Tx::new(view, vault, &mut *tx.rng, tx.now);
+    work(&mut scratch)?;
+    Ok(scratch.finish().0)
+}
+
+/// Deletes the rows under a prefix, which may be too many to hold in memory.
+fn clear(tx: &mut Tx<'_>, prefix: &Key) -> StoreResult<()> {
+    let (view, _) = tx.snapshot();
+    visit(view, prefix.as_bytes(), |key, _| tx.delete(&Key::from_stored(key)))
+}
+
+fn visit(view: &dyn View, prefix: &[u8], mut each: impl FnMut(Vec<u8>, Vec<u8>)) -> StoreResult<()> {
+    let mut after = None::<Vec<u8>>;
+    loop {
+        let rows = view.scan(prefix, after.as_deref(), ROWS_AT_ONCE)?;
+        let Some((last, _)) = rows.last() else { return Ok(()) };
+        after = Some(last.clone());
+        rows.into_iter().for_each(|(key, value)| each(key, value));
+    }
+}
+
+fn row_bytes(key: &[u8], value: &[u8]) -> usize {
+    ROW_OVERHEAD_BYTES + key.len() + value.len()
+}
+
+/// How much larger these writes make a backup of `view`.
+fn growth_bytes(view: &dyn View, writes: &Batch) -> StoreResult<isize> {
+    let mut growth = 0;
+    for (key, value) in writes.writes() {
+        growth += value.map_or(0, |value| row_bytes(key, value)).cast_signed();
+        growth -= view.get(key)?.map_or(0, |former| row_bytes(key, &former)).cast_signed();
+    }
+    Ok(growth)
+}
+
+/// All rows of `view` as they would be after these writes.
+fn rows_after(view: &dyn View, writes: &Batch) -> StoreResult<Batch> {
+    let mut rows = Batch::new();
+    visit(view, &[], |key, value| {
+        if writes.written(&key).is_none() {
+            rows.put(key, value);
+        }
+    })?;
+    for (key, value) in writes.writes() {
+        if let Some(value) = value {
+            rows.put(key.to_vec(), value.to_vec());
+        }
+    }
+    Ok(rows)
+}

@@ -1,0 +1,97 @@
+//! Counts the commands that change a person's home, so that she can tell whether a backup still holds all that she did.
+//!
+//! The engine counts each command that writes, so no feature can be forgotten. What peers send is never a command.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::codec::Coded,
+    step::{
+        command::AnyCommand,
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// How the names of the rows about a backup at a market begin. Writing only these is no change.
+const BOOKKEEPING: &str = "market-backup";
+/// The tables that a command writes only when the person has done something, beside those of her records.
+const EDITED: [Table; 5] = [Table::Messages, Table::Files, Table::Acceptance, Table::Cases, Table::EndedAsks];
+
+/// The counts since [`Revision::begin`]. A command is counted under the first that fits.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Revision {
+    /// Commands that removed something or ended a loan.
+    pub removals: u64,
+    /// Commands that changed a record, a file, a message, a request or a decision.
+    pub edits: u64,
+    /// All others, such as settings and the notes of background work.
+    pub others: u64,
+}
+
+impl Coded for Revision {}
+
+impl Revision {
+    /// The key of its row.
+    #[must_use]
+    pub fn key() -> Key {
+        Key::meta("market-backup/revision")
+    }
+
+    /// Starts counting, unless that has begun. A home that keeps no backup at a market pays for no row.
+    pub fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
+        if !tx.has(&Self::key())? {
+            tx.put(&Self::key(), &Self::default());
+        }
+        Ok(())
+    }
+
+    /// The present counts.
+    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Self::key())?.unwrap_or_default())
+    }
+
+    /// Counts the command that this step has run, if it wrote anything.
+    pub(crate) fn count(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
+        let bookkeeping = Key::meta(BOOKKEEPING);
+        let noted = tx.written_keys().filter(|(key, _)| key.as_bytes().starts_with(bookkeeping.as_bytes())).count();
+        if tx.written().0 == noted {
+            return Ok(());
+        }
+        let Some(mut revision) = tx.get::<Self>(&Self::key())? else { return Ok(()) };
+
+        let wrote_to = |table: Table| tx.written_keys().any(|(key, _)| Table::of(key.as_bytes()) == Some(table));
+        if is_removal || wrote_to(Table::EndedGrants) {
+            revision.removals += 1;
+        } else if !tx.changed.is_empty() || EDITED.into_iter().any(wrote_to) {
+            revision.edits += 1;
+        } else {
+            revision.others += 1;
+        }
+        tx.put(&Self::key(), &revision);
+        Ok(())
+    }
+}
+
+/// Whether a command removes something or takes it back.
+pub(crate) fn is_removal(command: &AnyCommand) -> bool {
+    match command {
+        AnyCommand::By(_, inner)
+        | AnyCommand::Riding(_, inner)
+        | AnyCommand::WithAnswers(_, inner)
+        | AnyCommand::Noting(_, inner) => is_removal(inner),
+        AnyCommand::Remove { .. }
+        | AnyCommand::RemoveGift { .. }
+        | AnyCommand::UndoImport { .. }
+        | AnyCommand::RevokeGrant { .. }
+        | AnyCommand::RevokePeer { .. }
+        | AnyCommand::Forget { .. } => true,
+        _ => false,
+    }
+}
+
+/// A number that grows when a peer's gift or message is stored.
+pub fn received(tx: &Tx<'_>) -> StoreResult<u64> {
+    Ok(crate::sharing::gift::count(tx)? + crate::exchanges::threads::count(tx)?)
+}

@@ -1,0 +1,94 @@
+//! The live seed of a relationship, which no backup holds (`docs/PROTOCOL.md` §7.6).
+//!
+//! It gives the secrets of our boxes, and the live key. A signature with that key shows that its signer is the running
+//! home, and not somebody who has a backup of it.
+
+use allod_crypto::{CryptoRng, SecretKey, SigningIdentity, VerifyKey};
+
+use super::{Relationship, Side};
+use crate::{
+    model::time::Timestamp,
+    peer::boxes,
+    step::{command::Direction, effect::Serves, secret::StoredKey, tx::Tx},
+    wire::{extras::LiveKey, recall::RecallBinding},
+};
+
+impl Relationship {
+    /// Draws a new live seed. The boxes of the new seed are not opened here.
+    pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
+        if self.live_seed.replace(StoredKey::random(rng)).is_none() {
+            self.legacy_boxes.clone_from(&self.boxes.own);
+        }
+        self.opened_at.clear();
+        self.boxes.is_untold = true;
+    }
+
+    /// Replaces the keys of a relationship that an earlier release made, since its backups held them all.
+    pub(crate) fn leave_legacy_keys(&mut self, tx: &mut Tx<'_>) {
+        self.renew_live_seed(tx.rng);
+        boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &[], &self.boxes.own);
+        self.make_rekey_due();
+        self.save(tx);
+    }
+
+    /// Takes the live key in a profile, if it is the peer's first. Only a restore replaces it.
+    pub(crate) fn learn_live_key(&mut self, key: Option<LiveKey>) {
+        if self.their_live.is_none() && key.is_some() {
+            self.their_live = key;
+            // The peer has just been updated, and its backups until now hold the present keys.
+            self.make_rekey_due();
+        }
+    }
+
+    /// Replaces every key that a restore does not need with random bytes, on the way into a backup.
+    pub(crate) fn blank_live_keys(&mut self, rng: &mut dyn CryptoRng) {
+        for set in &mut self.key_sets {
+            set.psk = StoredKey::random(rng);
+        }
+        self.rekey = None;
+        self.rekey_key = StoredKey::random(rng);
+        self.hint_key = StoredKey::random(rng);
+        self.reserved_keys = None;
+        self.former_forward = None;
+        if self.live_seed.is_some() {
+            self.live_seed = Some(StoredKey::random(rng));
+        }
+    }
+
+    fn make_rekey_due(&mut self) {
+        if self.side == Side::Inviter {
+            self.rekeyed_at = Timestamp::from_millis(0);
+        }
+    }
+
+    /// The seed of our boxes.
+    pub(crate) fn box_seed(&self) -> SecretKey {
+        boxes::seed(self.live_seed.as_ref().unwrap_or(&self.signing_seed).bytes())
+    }
+
+    /// The seed of the boxes that an earlier release opened.
+    pub(crate) fn legacy_box_seed(&self) -> SecretKey {
+        boxes::seed(self.signing_seed.bytes())
+    }
+
+    /// Our live key. A relationship of an earlier release has none until its peer is next heard.
+    pub(crate) fn live_signing(&self) -> Option<SigningIdentity> {
+        let seed = self.live_seed.as_ref()?.key().derive(b"allod/live-key/1");
+        Some(SigningIdentity::from_bytes(seed.expose()))
+    }
+
+    /// The live key of the peer's last home that we believed.
+    pub(crate) fn their_live_key(&self) -> Option<VerifyKey> {
+        self.their_live.map(|key| VerifyKey::from_bytes(key.0))
+    }
+
+    /// What the recalls of the loans in this direction are bound to.
+    #[must_use]
+    pub fn recall_binding(&self, direction: Direction) -> RecallBinding {
+        let lender = match direction {
+            Direction::Given => self.side.role(),
+            Direction::Held => self.side.role().other(),
+        };
+        RecallBinding { tag: self.tag, lender, restore_psk: self.restore_psk.key() }
+    }
+}

@@ -1,0 +1,144 @@
+//! Leaves given values out of a backup, as if they had never arrived. A gift that still runs brings them again.
+
+use std::collections::BTreeMap;
+
+use super::{GiftRow, SOURCE_PREFIX, acceptance, is_given, key};
+use crate::{
+    model::{
+        id::{GrantId, RelationshipId, Scoped},
+        path::{FieldName, RecordPath},
+    },
+    peer::relationship::PeerRef,
+    record::{self, VersionRow, writing::take_out},
+    step::{
+        store::StoreResult,
+        table::{Key, Table},
+        tx::{StepResult, Tx},
+    },
+};
+
+const ROWS_AT_ONCE: usize = 256;
+
+/// A record that a peer gave.
+pub(crate) struct GivenRecord {
+    tag: [u8; 16],
+    /// `None` if the person has removed it.
+    path: Option<RecordPath>,
+}
+
+/// The given records of each giver. `answers` names the giver of each answer to a rights request.
+pub(crate) fn by_giver(
+    tx: &Tx<'_>,
+    answers: &BTreeMap<[u8; 16], RelationshipId>,
+) -> StepResult<BTreeMap<RelationshipId, Vec<GivenRecord>>> {
+    let mut givers = BTreeMap::new();
+    let mut after = None;
+    loop {
+        let mut rows = tx.scan::<GiftRow>(&Key::table(Table::Gifts), after.as_ref(), ROWS_AT_ONCE)?;
+        for (key, row) in &rows {
+            if let Some((by, _)) = row.last
+                && !givers.contains_key(&key.sixteen(0))
+                && let Some(giver) = giver(tx, by, answers)?
+            {
+                givers.insert(key.sixteen(0), (giver, None));
+            }
+        }
+        let Some((last, _)) = rows.pop() else { break };
+        after = Some(last);
+    }
+
+    let mut after = None;
+    while !givers.is_empty() {
+        let mut rows =
+            tx.scan_packed::<record::RecordRow>(&Key::table(Table::Records), after.as_ref(), ROWS_AT_ONCE)?;
+        for record in rows.iter().map(|(_, row)| row.path()).filter(is_given) {
+            if let Some((_, path)) = givers.get_mut(&tx.record_tag(&record)) {
+                *path = Some(record);
+            }
+        }
+        let Some((last, _)) = rows.pop() else { break };
+        after = Some(last);
+    }
+
+    let mut records = BTreeMap::<_, Vec<_>>::new();
+    for (tag, (giver, path)) in givers {
+        records.entry(giver).or_default().push(GivenRecord { tag, path });
+    }
+    Ok(records)
+}
+
+fn giver(
+    tx: &Tx<'_>,
+    by: Scoped<GrantId>,
+    answers: &BTreeMap<[u8; 16], RelationshipId>,
+) -> StoreResult<Option<RelationshipId>> {
+    Ok(acceptance::giver(tx, by)?.or(answers.get(by.as_bytes()).copied()))
+}
+
+/// Deletes the values of a record that the person has not accepted.
+pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
+    let Some(path) = &given.path else { return Ok(()) };
+    let Some(row) = record::row_of(tx, path)? else { return Ok(()) };
+    let mut waiting = Vec::new();
+    for field in &row.fields {
+        let (_, waits) = acceptance::of_field(tx, path, &field.name, &field.source)?;
+        if waits {
+            waiting.push(&field.name);
+        }
+    }
+
+    if waiting.len() == row.fields.len() {
+        take_out(tx, path, None)?;
+        return Ok(forget(tx, given.tag)?);
+    }
+    waiting.into_iter().try_for_each(|field| drop_field(tx, path, field))
+}
+
+/// Deletes all that one peer gave, with its earlier versions. What the person typed into these records stays.
+pub(crate) fn drop_all(tx: &mut Tx<'_>, giver: RelationshipId, records: &[GivenRecord]) -> StepResult<()> {
+    for given in records {
+        let row = given.path.as_ref().map(|path| record::row_of(tx, path)).transpose()?.flatten();
+        let Some(row) = row else {
+            forget(tx, given.tag)?;
+            continue;
+        };
+
+        let path = row.path();
+        let theirs = Vec::from_iter(row.fields.iter().filter(|field| field.source.starts_with(SOURCE_PREFIX)));
+        if theirs.len() == row.fields.len() {
+            take_out(tx, &path, None)?;
+            forget(tx, given.tag)?;
+            continue;
+        }
+        theirs.into_iter().try_for_each(|field| drop_field(tx, &path, &field.name))?;
+        for (key, VersionRow(former)) in tx.scan_all(&Key::all_versions_of(given.tag))? {
+            if former.source.starts_with(SOURCE_PREFIX) {
+                tx.delete(&key);
+                tx.delete(&Key::long_value(given.tag, tx.field_tag(&former.name), former.version));
+            }
+        }
+    }
+
+    // The table's other rows, which are decisions and digests, have longer keys.
+    let giver_key_bytes = 1 + size_of::<[u8; 16]>();
+    for key in tx.keys(&Key::table(Table::Acceptance))? {
+        if key.as_bytes().len() == giver_key_bytes && tx.get(&key)? == Some(PeerRef(giver)) {
+            tx.delete(&key);
+        }
+    }
+    Ok(())
+}
+
+fn drop_field(tx: &mut Tx<'_>, record: &RecordPath, field: &FieldName) -> StepResult<()> {
+    take_out(tx, record, Some(field))?;
+    tx.delete(&key(tx, record, field));
+    Ok(())
+}
+
+/// Deletes the rows that outlive a record.
+fn forget(tx: &mut Tx<'_>, tag: [u8; 16]) -> StoreResult<()> {
+    tx.delete(&Key::tombstone(tag));
+    tx.delete(&Key::brought(tag));
+    tx.delete_all(&Key::gifts_of(tag))?;
+    tx.delete_all(&Key::table(Table::Acceptance).and(&tag))
+}

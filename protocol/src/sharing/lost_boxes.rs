@@ -1,0 +1,117 @@
+//! Notices that a market has lost a box of ours, in which a revocation may have waited (`docs/PROTOCOL.md` §27.2).
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        market::{BoxAddress, BoxSecret, MarketUrl},
+        time::Timestamp,
+    },
+    peer::{case::Case, postings::Postings, relationship::Relationship, watch_event},
+    sharing::{grant::Grant, recalls::Recalls},
+    step::{
+        command::{Direction, Mode},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{Note, StepResult, Tx},
+    },
+};
+
+impl Relationship {
+    /// Whether the peer lends us anything that it could take back.
+    pub(crate) fn is_lending_to_us(&self, tx: &Tx<'_>) -> StoreResult<bool> {
+        let is_held = |grant: &Grant| grant.direction == Direction::Held && grant.mode != Mode::Give;
+        Ok(Grant::open_with(tx, self.id)?.iter().any(is_held))
+    }
+
+    /// Notes that a market has opened our box for this peer.
+    pub(crate) fn box_opened(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) {
+        if self.is_own_box(address) && !self.opened_at.contains(&address.market) {
+            self.opened_at.push(address.market.clone());
+            self.save(tx);
+        }
+    }
+
+    /// Handles a market's word that our box for this peer is not there. If it once was, the market has lost its data,
+    /// and with it whatever either side had left there.
+    pub(crate) fn box_missing(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) -> StoreResult<()> {
+        if !self.is_own_box(address) || !self.opened_at.contains(&address.market) {
+            return Ok(());
+        }
+        self.opened_at.retain(|market| *market != address.market);
+        self.save(tx);
+
+        Postings::change(tx, self.id, Postings::forget_post)?;
+        Recalls::change(tx, self.id, Recalls::forget_post)?;
+        tx.note(Note::Recall(self.id));
+
+        if self.is_lending_to_us(tx)? {
+            tx.put(&Key::lost_box(self.id), &LostBox { market: address.market.clone(), found_at: tx.wall() });
+            watch_event::of_case(tx, self, "box_lost", &address.market);
+        }
+        Ok(())
+    }
+
+    /// Notes that the peer has been heard, so that nothing of it is missing any more.
+    pub(crate) fn forget_lost_box(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if self.boxes.is_needed && tx.has(&Key::lost_box(self.id))? {
+            tx.delete(&Key::lost_box(self.id));
+        }
+        Ok(())
+    }
+
+    fn is_own_box(&self, address: &BoxAddress) -> bool {
+        self.boxes.access_to(&address.market).is_some()
+            && BoxSecret::at(&self.box_seed(), &address.market).name() == address.name
+    }
+}
+
+/// A box of ours that its market has lost. The peer has not been heard since, and may have left a revocation in it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LostBox {
+    pub market: MarketUrl,
+    pub found_at: Timestamp,
+}
+
+impl Coded for LostBox {}
+
+/// One peer of [`LostBoxes`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostBoxView {
+    pub id: RelationshipId,
+    pub peer: String,
+    pub lost: LostBox,
+}
+
+/// Lists the peers whose box was lost and whose loans still run, in the order of their ids.
+#[derive(Debug)]
+pub struct LostBoxes {
+    pub after: Option<RelationshipId>,
+    /// The most that are listed.
+    pub limit: usize,
+}
+
+impl Task for LostBoxes {
+    type Output = Vec<LostBoxView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<LostBoxView>> {
+        let mut views = Vec::new();
+        let mut after = self.after.map(Key::lost_box);
+        while views.len() < self.limit {
+            let page = tx.scan::<LostBox>(&Key::table(Table::LostBoxes), after.as_ref(), self.limit - views.len())?;
+            let Some((last, _)) = page.last() else { break };
+            after = Some(last.clone());
+
+            for (key, lost) in page {
+                let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
+                if peer.is_lending_to_us(tx)? {
+                    views.push(LostBoxView { id: peer.id, peer: peer.petname, lost });
+                }
+            }
+        }
+        Ok(views)
+    }
+}

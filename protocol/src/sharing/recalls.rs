@@ -1,0 +1,334 @@
+//! Ends loans by recalls, which pass where a log does not (`docs/PROTOCOL.md` §15.4).
+//!
+//! The lender lists each revocation in [`Recalls`] until the holder has confirmed it, and `engine/recalling.rs` sends
+//! what is listed by every way there is. The holder takes a recall from any copy of the lender's home, in any state.
+
+use std::time::Duration;
+
+use allod_crypto::CryptoRng;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::{GrantId, LogId, RelationshipId},
+        time::Timestamp,
+    },
+    peer::{case::Case, incarnation, log, postings, relationship::Relationship},
+    sharing::{grant::Grant, grant_history, holding, sweeps},
+    step::{
+        command::{Delivery, Direction, Mode, Purge},
+        store::StoreResult,
+        table::Key,
+        tx::{Note, Tx},
+    },
+    wire::{
+        body::Revoked,
+        header::Hash,
+        recall::{LoanOutcome, Recall, Recalled, Receipt, Sweep},
+    },
+};
+
+/// The revocations that one peer has not confirmed. The row is deleted when there are none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Recalls {
+    /// The slot of their post. It is random and in no backup, so no other copy of this home can replace the post.
+    pub(crate) slot: [u8; 16],
+    /// Counts the revocations that were added.
+    version: u64,
+    /// Oldest first.
+    loans: Vec<OpenLoan>,
+    sweep: Option<OpenSweep>,
+    pub(crate) changed_at: Timestamp,
+    stored: Option<StoredPost>,
+    /// No market took the last post.
+    pub(crate) is_refused: bool,
+}
+
+impl Coded for Recalls {}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct OpenLoan {
+    grant: GrantId,
+    version: u64,
+    /// A receipt said that the loan has ended there.
+    is_delivered: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct OpenSweep {
+    sweep: Sweep,
+    version: u64,
+    /// The first entry that we wrote after it. A holder that takes this entry holds no loan that we don't know.
+    next_entry: (LogId, u64),
+}
+
+/// The last post that a market stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct StoredPost {
+    /// It has all revocations up to this version.
+    pub(crate) version: u64,
+    /// What tells it from a post with other content or to other boxes.
+    pub(crate) digest: Hash,
+    pub(crate) at: Timestamp,
+}
+
+impl Recalls {
+    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+        Ok(tx.get(&Key::recalls(peer))?.unwrap_or_default())
+    }
+
+    /// Changes a peer's row if it has one, and writes it if that made a difference.
+    pub(crate) fn change(tx: &mut Tx<'_>, peer: RelationshipId, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
+        let Some(before) = tx.get::<Self>(&Key::recalls(peer))? else { return Ok(()) };
+        let mut row = before.clone();
+        change(&mut row);
+        if row != before {
+            tx.put(&Key::recalls(peer), &row);
+        }
+        Ok(())
+    }
+
+    /// Lists the revocation of a grant. A gift needs none, since only its giver's log can change it.
+    pub(crate) fn add_loan(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
+        if grant.mode == Mode::Give {
+            return Ok(());
+        }
+
+        Self::add(tx, grant.relationship, |row| {
+            row.loans.retain(|loan| loan.grant != grant.id);
+            row.loans.push(OpenLoan { grant: grant.id, version: row.version, is_delivered: false });
+        })
+    }
+
+    /// Lists the end of all loans to a peer. Call it before the known ones are taken back.
+    pub(crate) fn add_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+        let sweep = sweeps::make(tx, peer.id)?;
+        let own = log::own(tx, peer)?;
+        Self::add(tx, peer.id, |row| {
+            row.sweep = Some(OpenSweep { sweep, version: row.version, next_entry: (own.log, own.next) });
+        })
+    }
+
+    fn add(tx: &mut Tx<'_>, peer: RelationshipId, add: impl FnOnce(&mut Self)) -> StoreResult<()> {
+        let mut row = Self::of(tx, peer)?;
+        if row.version == 0 {
+            row.slot = tx.random_bytes();
+        }
+
+        row.version += 1;
+        row.changed_at = tx.wall();
+        add(&mut row);
+        tx.put(&Key::recalls(peer), &row);
+        tx.note(Note::Recall(peer));
+        Ok(())
+    }
+
+    pub(crate) fn version(&self) -> u64 {
+        self.version
+    }
+
+    /// Gives it a slot of its own, for another copy of this home.
+    pub(crate) fn change_slot(&mut self, rng: &mut dyn CryptoRng) {
+        rng.fill_bytes(&mut self.slot);
+        self.forget_post();
+    }
+
+    /// The same for a peer's stored row, if it has one.
+    pub(crate) fn change_slot_of(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+        if let Some(mut row) = tx.get::<Self>(&Key::recalls(peer))? {
+            row.change_slot(tx.rng);
+            tx.put(&Key::recalls(peer), &row);
+        }
+        Ok(())
+    }
+
+    /// Forgets that a market has its post.
+    pub(crate) fn forget_post(&mut self) {
+        self.stored = None;
+    }
+
+    /// Records a market's answer to a post.
+    pub(crate) fn posted(&mut self, stored: Option<StoredPost>) {
+        self.is_refused = stored.is_none();
+        self.stored = stored.or(self.stored);
+    }
+
+    /// The time until a post with this digest is due.
+    pub(crate) fn post_due_in(&self, digest: Hash, now: Timestamp) -> Duration {
+        match self.stored {
+            Some(stored) if stored.digest == digest && stored.at <= now => {
+                postings::repetition(stored.at.since(self.changed_at)).saturating_sub(now.since(stored.at))
+            }
+            _ => Duration::ZERO,
+        }
+    }
+
+    /// How far the recall of a grant has come. `None` if it is not listed.
+    pub(crate) fn delivery_of_loan(&self, grant: GrantId) -> Option<Delivery> {
+        let loan = self.loans.iter().find(|loan| loan.grant == grant)?;
+        Some(if loan.is_delivered { Delivery::Delivered } else { self.delivery_of_version(loan.version) })
+    }
+
+    /// How far the sweep has come, and when it was made. `None` if none is open.
+    pub(crate) fn delivery_of_sweep(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+    ) -> StoreResult<Option<(Delivery, Timestamp)>> {
+        let open = self.open_sweep(tx, peer)?;
+        Ok(open.map(|open| (self.delivery_of_version(open.version), open.sweep.at)))
+    }
+
+    fn delivery_of_version(&self, version: u64) -> Delivery {
+        if self.stored.is_some_and(|stored| version <= stored.version) { Delivery::Kept } else { Delivery::Queued }
+    }
+
+    fn open_sweep(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<&OpenSweep>> {
+        let Some(open) = &self.sweep else { return Ok(None) };
+        let is_needless = !peer.is_doubted() && log::own(tx, peer)?.is_acknowledged(open.next_entry);
+        Ok(if is_needless { None } else { Some(open) })
+    }
+
+    /// The listed loans that are still unconfirmed, each with its version.
+    fn open_loans(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Recalled, u64)>> {
+        // That a doubted peer does not know a grant says nothing of the real one. And a holder that has dropped a grant
+        // confirms it once more when our log reaches it, which a pause delays.
+        let has_answered = !peer.is_doubted() && (peer.is_superseded() || !log::own(tx, peer)?.is_ahead());
+
+        let mut open = Vec::new();
+        for loan in &self.loans {
+            let Some(grant) = Grant::find(tx, peer.id, loan.grant)? else { continue };
+            if grant.is_lost() && has_answered {
+                continue;
+            }
+            if let Some(recalled) = unconfirmed(&grant) {
+                open.push((recalled, loan.version));
+            }
+        }
+        Ok(open)
+    }
+}
+
+/// The selectors that were taken back of a grant, and whose purge is not confirmed.
+fn unconfirmed(grant: &Grant) -> Option<Recalled> {
+    let mut selectors = Vec::new();
+    let mut newest = None;
+    for (place, lent) in (0..).zip(&grant.selectors) {
+        if lent.taken_back.is_some() && !lent.purged {
+            selectors.push(place);
+            newest = newest.max(lent.taken_back);
+        }
+    }
+    Some(Recalled { at: newest?, revoked: Revoked { grant: grant.id, selectors } })
+}
+
+/// Whether a peer has yet to confirm a revocation.
+pub(crate) fn is_open(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let row = Recalls::of(tx, peer.id)?;
+    Ok(row.open_sweep(tx, peer)?.is_some() || !row.open_loans(tx, peer)?.is_empty())
+}
+
+/// Whether the peer may hold loans of ours that this copy of our home does not know.
+pub(crate) fn may_lack_loans(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    Ok(peer.is_superseded() || peer.is_contested_there() || incarnation::waits(tx, peer)?)
+}
+
+/// A signed recall that is ready to be sent.
+pub(crate) struct Outgoing {
+    pub(crate) recall: Recall,
+    /// It has all revocations up to this version.
+    pub(crate) version: u64,
+}
+
+/// Drops what a peer has confirmed from its row, and makes the recall of the rest. `None` if nothing is left.
+pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<Outgoing>> {
+    let row = Recalls::of(tx, peer.id)?;
+    if row.version == 0 {
+        return Ok(None);
+    }
+
+    let sweep = row.open_sweep(tx, peer)?.cloned();
+    let (loans, versions): (Vec<Recalled>, Vec<u64>) = row.open_loans(tx, peer)?.into_iter().unzip();
+    if loans.is_empty() && sweep.is_none() {
+        tx.delete(&Key::recalls(peer.id));
+        return Ok(None);
+    }
+
+    Recalls::change(tx, peer.id, |row| {
+        row.loans.retain(|loan| versions.binary_search(&loan.version).is_ok());
+        row.sweep.clone_from(&sweep);
+    })?;
+
+    let binding = peer.recall_binding(Direction::Given);
+    let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNED_AS, bytes);
+    let recall = Recall::new(loans, sweep.map(|open| open.sweep), &binding, sign);
+    let first_left_out = versions.get(recall.loans.len());
+    Ok(Some(Outgoing { recall, version: first_left_out.map_or(row.version, |version| version - 1) }))
+}
+
+/// Records a verified receipt of a recall of ours. Returns whether it says anything new.
+pub(crate) fn record_receipt(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    sent: &Outgoing,
+    receipt: &Receipt,
+) -> StoreResult<bool> {
+    let before = tx.written();
+    let mut ended = Vec::new();
+    for (loan, outcome) in sent.recall.loans.iter().zip(&receipt.outcomes) {
+        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Given)? else { continue };
+        let selectors = &loan.revoked.selectors;
+        match outcome {
+            LoanOutcome::Ended => ended.push(grant.id),
+            LoanOutcome::Purged if selectors.iter().any(|place| !grant.selectors[usize::from(*place)].purged) => {
+                grant.purged(tx, selectors);
+                grant_history::of_purge(tx, peer, &grant, tx.wall());
+            }
+            // The holder takes nothing more from our log, so it will never hear of this grant from us.
+            LoanOutcome::Unknown if peer.is_superseded() && !grant.is_lost() => {
+                grant.lost.extend(grant.awaited());
+                grant.save(tx);
+            }
+            LoanOutcome::Purged | LoanOutcome::Unknown => {}
+        }
+    }
+
+    Recalls::change(tx, peer.id, |row| {
+        for loan in &mut row.loans {
+            loan.is_delivered |= loan.version <= sent.version && ended.contains(&loan.grant);
+        }
+        row.sweep.take_if(|open| Some(open.sweep) == sent.recall.sweep);
+    })?;
+    Ok(tx.written() != before)
+}
+
+/// Applies a peer's verified recall. Repeating one changes nothing.
+pub(crate) fn apply(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> StoreResult<Vec<LoanOutcome>> {
+    if let Some(sweep) = recall.sweep
+        && sweeps::spend(tx, peer.id, &[sweep])?
+    {
+        let at = sweep.at.min(tx.wall());
+        for mut grant in Grant::open_with(tx, peer.id)? {
+            if grant.direction == Direction::Held && grant.mode != Mode::Give {
+                let places = grant.live_selectors();
+                holding::end_selectors(tx, peer, &mut grant, &places, at)?;
+            }
+        }
+    }
+
+    let mut outcomes = Vec::new();
+    for loan in &recall.loans {
+        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Held)? else {
+            outcomes.push(LoanOutcome::Unknown);
+            continue;
+        };
+
+        let mut places = grant.live_selectors();
+        places.retain(|place| loan.revoked.selectors.contains(place));
+        let at = loan.at.min(tx.wall());
+        holding::end_selectors(tx, peer, &mut grant, &places, at)?;
+        outcomes.push(if grant.purge == Purge::Confirmed { LoanOutcome::Purged } else { LoanOutcome::Ended });
+    }
+    Ok(outcomes)
+}

@@ -1,0 +1,106 @@
+//! Derives how far a loan, its end or a message has come, from what the peer and the markets have said
+//! (`docs/PROTOCOL.md` §15.5). Every status that a user reads comes from here.
+
+use crate::{
+    model::{id::LogId, time::Timestamp},
+    peer::{
+        log::{self, OwnLog},
+        postings::Postings,
+        relationship::Relationship,
+    },
+    sharing::{
+        delivery,
+        grant::{Ended, Grant},
+        recalls::{self, Recalls},
+    },
+    step::{
+        command::{Delivery, Direction, Mode, Purge},
+        store::StoreResult,
+        tx::Tx,
+    },
+};
+
+/// What is known of one peer's side.
+pub(crate) struct Evidence {
+    own: OwnLog,
+    /// How far a market says that it keeps our present log for the peer.
+    stored_through: u64,
+    is_doubted: bool,
+    pub(crate) recalls: Recalls,
+    /// Whether another copy of our home may have sent values that this one knows nothing of.
+    pub(crate) may_lack_loans: bool,
+}
+
+impl Evidence {
+    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+        let mut own = log::own(tx, peer)?;
+        if peer.is_doubted() {
+            // Whoever acknowledged it may be a thief.
+            own.acknowledged = 0;
+        }
+
+        let is_collected = own.is_ahead() && peer.boxes.is_shared() && !peer.is_doubted() && !peer.is_superseded();
+        let stored_through = if is_collected { Postings::of(tx, peer.id)?.stored_through } else { 0 };
+        let recalls = Recalls::of(tx, peer.id)?;
+        Ok(Self {
+            own,
+            stored_through,
+            is_doubted: peer.is_doubted(),
+            recalls,
+            may_lack_loans: recalls::may_lack_loans(tx, peer)?,
+        })
+    }
+
+    /// How far an entry of ours has come.
+    pub(crate) fn of_entry(&self, entry: (LogId, u64)) -> Delivery {
+        if self.own.is_acknowledged(entry) {
+            Delivery::Delivered
+        } else if self.own.sequence_of(entry) <= self.stored_through {
+            Delivery::Kept
+        } else {
+            Delivery::Queued
+        }
+    }
+
+    /// How far a grant of ours has come with its values, or else its end if any of it was taken back unconfirmed.
+    pub(crate) fn of_grant(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
+        if grant.ended.is_some() || grant.purge == Purge::Awaited {
+            return Ok(self.of_end(grant));
+        }
+        if delivery::is_due(tx, grant)? {
+            return Ok(Delivery::Queued);
+        }
+
+        let newest = grant.unacknowledged.iter().max().map(|sequence| (self.own.log, *sequence));
+        Ok(newest.or(grant.granted_in).map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
+    }
+
+    /// How far the end of a grant of ours has come, or that of some of its selectors.
+    pub(crate) fn of_end(&self, grant: &Grant) -> Delivery {
+        if grant.purge == Purge::Confirmed {
+            return Delivery::Confirmed;
+        }
+        if grant.given_back {
+            return Delivery::Delivered;
+        }
+
+        let by_log = grant.revoked_in.map_or(Delivery::Queued, |entry| self.of_entry(entry));
+        by_log.max(self.recalls.delivery_of_loan(grant.id).unwrap_or(Delivery::Queued))
+    }
+
+    /// Whether we ended all or part of a grant early, and the holder may have a copy and has not heard of the end.
+    pub(crate) fn is_untold(&self, grant: &Grant, now: Timestamp) -> bool {
+        let was_sent = grant.delivered_through > 0 || self.may_lack_loans;
+        let has_copy = matches!(grant.mode, Mode::Follow | Mode::Once) && was_sent;
+        let is_agreed = matches!(grant.ended, Some(Ended::Expired { at }) if at <= now);
+        let is_early = grant.revoked_in.is_some() || grant.ended_early(now);
+        let is_awaited = grant.direction == Direction::Given && grant.purge == Purge::Awaited;
+        let is_unknown_there = grant.is_lost() && !self.is_doubted;
+        is_awaited
+            && has_copy
+            && is_early
+            && !is_agreed
+            && !is_unknown_there
+            && self.of_end(grant) < Delivery::Delivered
+    }
+}

@@ -1,0 +1,75 @@
+//! Remembers each "take back everything" of a relationship, so that it acts once (`docs/PROTOCOL.md` §15.4).
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        id::RelationshipId,
+        limits::{SWEEPS_NAMED_MAX, SWEEPS_REMEMBERED_MAX},
+        time::Timestamp,
+    },
+    step::{store::StoreResult, table::Key, tx::Tx},
+    wire::recall::{SpentSweeps, Sweep},
+};
+
+/// The sweeps of one relationship that have been made.
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Sweeps {
+    /// Newest first.
+    ours: Vec<Sweep>,
+    /// Those of the peer that must not act any more, oldest first.
+    theirs: Vec<Sweep>,
+    /// The time of the newest that had to make room there. None of that time or earlier acts.
+    forgotten_through: Timestamp,
+}
+
+impl Coded for Sweeps {}
+
+impl Sweeps {
+    fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+        Ok(tx.get(&Key::sweeps(peer))?.unwrap_or_default())
+    }
+}
+
+/// Makes a sweep of ours, and remembers it for the entries that follow.
+pub(crate) fn make(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> {
+    let sweep = Sweep { id: tx.random_bytes(), at: tx.wall() };
+    let mut row = Sweeps::of(tx, peer)?;
+    row.ours.insert(0, sweep);
+    row.ours.truncate(SWEEPS_NAMED_MAX);
+    tx.put(&Key::sweeps(peer), &row);
+    Ok(sweep)
+}
+
+/// Our last sweeps, for an entry that lends or lists loans.
+pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
+    let ours = Sweeps::of(tx, peer)?.ours;
+    Ok(if ours.is_empty() { None } else { Some(SpentSweeps(ours)) })
+}
+
+/// Notes that these sweeps of a peer must not act any more. Returns whether any of them still could.
+pub(crate) fn spend(tx: &mut Tx<'_>, peer: RelationshipId, sweeps: &[Sweep]) -> StoreResult<bool> {
+    if sweeps.is_empty() {
+        return Ok(false);
+    }
+
+    let mut row = Sweeps::of(tx, peer)?;
+    let known = row.theirs.len();
+    for sweep in sweeps {
+        if sweep.at > row.forgotten_through && row.theirs.iter().all(|other| other.id != sweep.id) {
+            row.theirs.push(*sweep);
+        }
+    }
+    if row.theirs.len() == known {
+        return Ok(false);
+    }
+
+    let surplus = row.theirs.len().saturating_sub(SWEEPS_REMEMBERED_MAX);
+    for forgotten in row.theirs.drain(..surplus) {
+        // A time in the future would shut out the sweeps that are still to come.
+        row.forgotten_through = row.forgotten_through.max(forgotten.at.min(tx.wall()));
+    }
+    tx.put(&Key::sweeps(peer), &row);
+    Ok(true)
+}

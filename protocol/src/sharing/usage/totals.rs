@@ -1,0 +1,335 @@
+//! Running totals of how one peer has used what we lend, so that no screen has to read its reports.
+//!
+//! The peer chooses the number, the dates, the purposes and the reasons of its reports. None of these decides the size
+//! of the row, which grows only with the months of the relationship and with what we have lent.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::{Report, is_download};
+use crate::{
+    model::{
+        codec::Coded,
+        id::GrantId,
+        path::{ONLY_FOR, Selector},
+        purpose::Purpose,
+        time::Timestamp,
+        value::month_of,
+    },
+    peer::{case::Case, relationship::Relationship},
+    sharing::{grant::Grant, suspended},
+    step::{
+        command::{Direction, Unusual},
+        store::StoreResult,
+        table::Key,
+        task::Task,
+        tx::{StepResult, Tx},
+    },
+};
+
+/// Beyond this many tallies in a month, a use counts under its loan's purpose and without its reason.
+const TALLIES_MAX: usize = 64;
+/// The most uses that one line of a report adds, so that no sum overflows.
+const COUNT_MAX: u64 = u32::MAX as u64;
+/// The reports that are in memory together while totals are rebuilt.
+const REBUILT_AT_ONCE: usize = 1_000;
+
+/// The uses of each field by purpose and reason. The reason is empty if there is none.
+pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
+
+/// One relationship's row.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Totals {
+    /// The newest month with a use, as [`month_of`] counts it.
+    month: i32,
+    tallies: Tallies,
+    /// The uses of the other months.
+    months: BTreeMap<i32, u64>,
+    /// The selectors whose values a system of the peer keeps.
+    kept: BTreeMap<GrantId, BTreeSet<u16>>,
+    /// When each selector was last downloaded.
+    downloads: BTreeMap<String, Timestamp>,
+}
+
+impl Coded for Totals {}
+
+/// The lines of one entry, on their way into the totals.
+#[derive(Default)]
+pub(super) struct Addition {
+    /// Each key with the purpose of its loan, and its count.
+    tallies: Vec<((String, Purpose, String), Purpose, u64)>,
+    kept: Vec<(GrantId, u16)>,
+    downloads: Vec<(String, Timestamp)>,
+}
+
+impl Addition {
+    /// Adds a line about a selector that `grant` has.
+    pub(super) fn push(&mut self, grant: &Grant, report: &Report, is_download: bool) {
+        let line = &report.line;
+        let path = grant.selector(line.selector).text();
+        if report.note.kept {
+            self.kept.push((grant.id, line.selector));
+        }
+        if is_download {
+            self.downloads.push((path.clone(), line.to));
+        }
+        if line.count > 0 {
+            let reason = if is_download { String::new() } else { report.note.reason.clone() };
+            let count = line.count.min(COUNT_MAX);
+            self.tallies.push(((path, line.purpose.clone(), reason), grant.purpose.clone(), count));
+        }
+    }
+
+    fn tally(self, tallies: &mut Tallies) {
+        for (mut key, agreed, count) in self.tallies {
+            if tallies.len() >= TALLIES_MAX && !tallies.contains_key(&key) {
+                key = (key.0, agreed, String::new());
+            }
+            let sum = tallies.entry(key).or_default();
+            *sum = sum.saturating_add(count);
+        }
+    }
+}
+
+impl Totals {
+    /// The totals of a relationship. If an older program stored its reports, they are read to make them.
+    pub(super) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+        match tx.get(&Key::use_totals(peer.id))? {
+            Some(totals) => Ok(totals),
+            None => Self::rebuilt(tx, peer),
+        }
+    }
+
+    fn rebuilt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+        let mut totals = Self::default();
+        let mut months = BTreeMap::<i32, Tallies>::new();
+        let mut grants = super::Grants::default();
+        let mut after = None;
+        loop {
+            let mut page = tx.scan::<Report>(&Key::use_reports_of(peer.id), after.as_ref(), REBUILT_AT_ONCE)?;
+            let mut additions = BTreeMap::<i32, Addition>::new();
+            for (key, report) in page.iter().filter(|(_, report)| report.direction == Direction::Given) {
+                if let Some(grant) = grants.with_line(tx, peer.id, &report.line)? {
+                    let month = month_within(tx, peer, report.at);
+                    additions.entry(month).or_default().push(grant, report, is_download(key));
+                }
+            }
+            for (month, addition) in additions {
+                totals.mark(tx, peer, &addition)?;
+                addition.tally(months.entry(month).or_default());
+            }
+            after = page.pop().map(|(key, _)| key);
+            if after.is_none() {
+                break;
+            }
+        }
+
+        for (month, tallies) in months.into_iter().filter(|(_, tallies)| !tallies.is_empty()) {
+            totals.begin_month(month);
+            totals.tallies = tallies;
+        }
+        Ok(totals)
+    }
+
+    /// Adds the lines of an entry that is dated `at`.
+    pub(super) fn add(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        at: Timestamp,
+        addition: Addition,
+    ) -> StoreResult<()> {
+        self.mark(tx, peer, &addition)?;
+        if addition.tallies.is_empty() {
+            return Ok(());
+        }
+
+        let month = month_within(tx, peer, at);
+        let has_clock_gone_back = self.month > month_of(tx.wall().day());
+        if month < self.month && !has_clock_gone_back {
+            let mut late = Tallies::new();
+            addition.tally(&mut late);
+            let sum = self.months.entry(month).or_default();
+            *sum = sum.saturating_add(looks(&late));
+            return Ok(());
+        }
+
+        if month != self.month {
+            self.begin_month(month);
+        }
+        addition.tally(&mut self.tallies);
+        Ok(())
+    }
+
+    /// Notes what was downloaded and what is kept.
+    fn mark(&mut self, tx: &Tx<'_>, peer: &Relationship, addition: &Addition) -> StoreResult<()> {
+        for (path, at) in &addition.downloads {
+            let last = self.downloads.entry(path.clone()).or_default();
+            *last = (*at).max(*last).min(tx.wall());
+        }
+
+        let has_new_grant = addition.kept.iter().any(|(grant, _)| !self.kept.contains_key(grant));
+        for (grant, selector) in &addition.kept {
+            self.kept.entry(*grant).or_default().insert(*selector);
+        }
+        if has_new_grant {
+            let running = self.running_and_kept(tx, peer)?;
+            self.kept.retain(|id, _| running.iter().any(|grant| grant.id == *id));
+        }
+        Ok(())
+    }
+
+    fn begin_month(&mut self, month: i32) {
+        self.months = self.by_month();
+        self.month = month;
+        self.tallies.clear();
+    }
+
+    pub(super) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship) {
+        tx.put(&Key::use_totals(peer.id), self);
+    }
+
+    /// The uses of each month that had any.
+    pub(super) fn by_month(&self) -> BTreeMap<i32, u64> {
+        let mut months = self.months.clone();
+        if !self.tallies.is_empty() {
+            let sum = months.entry(self.month).or_default();
+            *sum = sum.saturating_add(looks(&self.tallies));
+        }
+        months
+    }
+
+    /// The grants of which a system keeps values, as far as they are active or suspended.
+    fn running_and_kept(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
+        let mut running = Vec::new();
+        for id in self.kept.keys() {
+            if let Some(grant) = Grant::find(tx, peer.id, *id)?
+                && (grant.is_active(tx.wall()) || suspended::is(tx, &grant)?)
+            {
+                running.push(grant);
+            }
+        }
+        Ok(running)
+    }
+}
+
+/// Stores the totals of a relationship whose reports an older program stored, so that they are read only once.
+pub(crate) fn take_up(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
+        Totals::rebuilt(tx, peer)?.save(tx, peer);
+    }
+    Ok(())
+}
+
+/// The month of a report. The peer dates it, so the date is clamped to the lifetime of the relationship.
+pub(super) fn month_within(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> i32 {
+    month_of(at.max(peer.since).min(tx.wall()).day())
+}
+
+/// Counts the uses that these tallies stand for.
+///
+/// One look at a name and an address is reported for each field. So the fields of one record that were used for the
+/// same purpose and reason count as often as the most used of them. Computed answers, and details that were filled
+/// in for one company, are seen in the same look.
+fn looks(tallies: &Tallies) -> u64 {
+    let mut records = BTreeMap::<_, u64>::new();
+    for ((path, purpose, reason), count) in tallies {
+        let record = path.rsplit_once('/').map_or(path.as_str(), |(record, _)| record);
+        let most = records.entry((purpose, reason, record)).or_default();
+        *most = (*count).max(*most);
+    }
+
+    let mut occasions = BTreeMap::<_, (u64, u64)>::new();
+    for ((purpose, reason, record), most) in records {
+        let (others, answers) = occasions.entry((purpose, reason)).or_default();
+        let kind = record.split('/').next().unwrap_or_default();
+        if ["answer", ONLY_FOR].contains(&kind) {
+            *answers = most.max(*answers);
+        } else {
+            *others = others.saturating_add(most);
+        }
+    }
+    occasions.into_values().map(|(others, answers)| others.max(answers)).fold(0, u64::saturating_add)
+}
+
+/// Flags a month with more than three times the median use of earlier months. This starts three months after the first
+/// use.
+pub(super) fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
+    if month - months.keys().next()? < 3 {
+        return None;
+    }
+    let mut earlier: Vec<u64> = months.range(..month).map(|(_, count)| *count).collect();
+    earlier.sort_unstable();
+    let count = *months.get(&month)?;
+    let usual = earlier[earlier.len() / 2];
+    (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
+}
+
+/// The uses of one calendar month, in UTC.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MonthView {
+    pub year: i32,
+    /// From 1 to 12.
+    pub month: i32,
+    pub count: u64,
+    pub unusual: Option<Unusual>,
+}
+
+/// How a peer has used what we lend, by its own reports.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TotalsView {
+    /// The months that had a use, oldest first.
+    pub months: Vec<MonthView>,
+    /// Those of the last of these months. Its first 64 are exact, and later uses have lost their reason.
+    pub tallies: Tallies,
+    /// The selectors of running loans whose values a system of the peer keeps.
+    pub kept: Vec<Selector>,
+    /// When each selector was last downloaded.
+    pub downloads: BTreeMap<String, Timestamp>,
+}
+
+/// Reads the totals of the peer with this name. Its cost does not depend on the number of reports.
+#[derive(Debug)]
+pub struct UseTotals(pub String);
+
+impl Task for UseTotals {
+    type Output = TotalsView;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<TotalsView> {
+        let peer = Relationship::named(tx, &self.0)?;
+        let mut totals = Totals::of(tx, &peer)?;
+
+        let by_month = totals.by_month();
+        let mut months = Vec::new();
+        // A clock that ran ahead may have left later months.
+        for (&number, &count) in by_month.range(..=totals.month) {
+            let unusual = unusual(&by_month, number);
+            months.push(MonthView { year: (number - 1) / 12, month: (number - 1) % 12 + 1, count, unusual });
+        }
+
+        let mut kept = Vec::new();
+        for grant in totals.running_and_kept(tx, &peer)? {
+            let places = totals.kept.remove(&grant.id).unwrap_or_default();
+            kept.extend(places.into_iter().map(|place| grant.selector(place).clone()));
+        }
+        Ok(TotalsView { months, tallies: totals.tallies, kept, downloads: totals.downloads })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_month_is_unusual_only_against_a_habit() {
+        let usual = |counts: &[u64]| {
+            let months: BTreeMap<i32, u64> = (1..).zip(counts.iter().copied()).collect();
+            unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
+        };
+        assert_eq!(
+            [usual(&[2, 30, 1, 7]), usual(&[2, 2, 2, 6]), usual(&[2, 2, 70]), usual(&[1, 9])],
+            [Some(2), None, None, None]
+        );
+    }
+}
