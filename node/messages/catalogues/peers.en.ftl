@@ -2,7 +2,7 @@
 
 doubt-paused = { $peer } says it restored its data from a backup. In case the backup was stolen, it won’t get anything from you until { $at }.
     .try = wait, or ask { $peer } whether it did this, then: allod resume { $peer }
-doubt-backup-waits = A computer says it is { $peer }, restored from a backup that last heard from you on { $at }. It gets nothing unless you say yes, or { $peer }’s verified website confirms it.
+doubt-backup-waits = A computer says it is { $peer }, restored from a backup of { $at }. Only your yes or a verified website lets it in.
     .try = ask { $peer } whether it did this, then: allod resume { $peer } --backup
 doubt-rival-let-in = On { $at } two computers said they were { $peer }, and one restored from a backup has since taken over. If you do nothing, it will get what you lend within three days.
     .try = ask { $peer }; if a copy of its data was stolen: allod forget { $peer }

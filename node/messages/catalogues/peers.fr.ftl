@@ -2,7 +2,7 @@
 
 doubt-paused = { $peer } dit avoir restauré ses données à partir d’une sauvegarde. Au cas où cette sauvegarde aurait été volée, vos prêts sont en pause jusqu’au { $at }.
     .try = attendez, ou posez la question à { $peer }, puis : allod resume { $peer }
-doubt-backup-waits = Un ordinateur dit être { $peer }, restauré à partir d’une sauvegarde dont le dernier échange avec vous date du { $at }. Il ne reçoit rien sans votre accord, ou celui du site vérifié de { $peer }.
+doubt-backup-waits = Un ordinateur dit être { $peer }, restauré depuis une sauvegarde du { $at }. Il lui faut votre accord ou celui du site vérifié.
     .try = posez la question à { $peer }, puis : allod resume { $peer } --backup
 doubt-rival-let-in = Le { $at }, deux ordinateurs disaient être { $peer }, et une sauvegarde restaurée a pris sa place depuis. Si vous ne faites rien, elle recevra ce que vous prêtez d’ici trois jours.
     .try = demandez à { $peer } ; si une copie de ses données a été volée : allod forget { $peer }
