@@ -69,7 +69,8 @@ operations! {
 
     /// Lets this one relationship use markets that the peer has named. This request is the consent to contact them.
     POST "/v1/peers/{name}/markets" FollowMarkets[name](
-        /// Some of its `other_markets`. Only the first three count.
+        /// Some of its `other_markets`. Only the first three count. One without a public address is left out, and stays
+        /// among `other_markets`. If that leaves none, the request is refused.
         markets: Vec<String>,
     ) -> PeerJson;
 
@@ -133,6 +134,11 @@ json_structs! {
         knows_newer?: bool,
         /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
         may_hold_unlisted?: bool,
+        /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has heard of that. What
+        /// another copy has lent since is not covered.
+        all_taken_back?: Option<Time>,
+        /// The market that has lost its messages to us. It has not been heard since, and may have taken something back.
+        lost_box_at?: Option<String>,
         /// It is a company that has not said that it reads requests.
         needs_letters?: bool,
         /// Doubts about who one of the two sides is, after somebody restored a backup.
@@ -165,6 +171,12 @@ impl PeerJson {
     #[must_use]
     pub fn is_paused(&self) -> bool {
         self.doubts.iter().any(|doubt| doubt.id == DoubtJson::PAUSED)
+    }
+
+    /// Whether it may hold loans that are not listed here, and has not heard that everything was taken back.
+    #[must_use]
+    pub fn needs_taking_back_all(&self) -> bool {
+        self.may_hold_unlisted && self.all_taken_back.is_none()
     }
 
     /// Whether it is a company that the node tried and failed to reach, and that probably still knows it.
@@ -230,6 +242,10 @@ json_structs! {
         delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
         /// No market took the last post.
         market_failing?: bool = untold.is_market_failing,
+        /// It says that it restored a backup, and its answer counts only after the pause.
+        paused?: bool = untold.is_paused,
+        /// It follows another copy of this home, which may get its answer.
+        superseded?: bool = untold.is_superseded,
         /// When the peer was last heard.
         since: Time,
         /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.

@@ -4,9 +4,9 @@ use allod_api::{
     ChangesJson, DomainJson, FollowMarkets, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson,
     RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson, to_texts,
 };
-use allod_core::{domain_file::key_text, failure::NodeRefusal};
+use allod_core::{domain_file::key_text, failure::NodeRefusal, market::client::MarketError};
 use allod_protocol::{
-    model::{address::any_is_open_to_all, limits::MARKETS_MAX, market::MarketUrl, time::Timestamp},
+    model::{address::any_is_open_to_all, limits::MARKETS_MAX, market::MarketUrl, refusal::Refusal, time::Timestamp},
     operations::{
         customer_list::Label,
         view::{self, AllUntold},
@@ -14,9 +14,11 @@ use allod_protocol::{
     peer::{domain::Standing, reach},
     step::command::{self, Direction, GrantView, NodeKind, PeerState, PeerView, Via},
 };
+use futures::future::join_all;
 
 use crate::{
     customer_numbers::renumber,
+    markets::ours,
     server::{Api, Reply, Routes},
 };
 
@@ -158,11 +160,43 @@ async fn peer_customer(api: Api, SetPeerCustomer { name, customer }: SetPeerCust
 async fn follow_markets(api: Api, FollowMarkets { name, markets }: FollowMarkets) -> Reply<PeerJson> {
     let markets: Option<Vec<MarketUrl>> = markets.iter().map(|market| MarketUrl::parse(market)).collect();
     let markets = markets.ok_or(NodeRefusal::BadMarket {})?;
+    let offered = api.output(command::Peer { name: name.clone() }).await?.other_markets;
+    if let Some(other) = markets.iter().find(|market| !offered.contains(market)) {
+        return Err(Refusal::NoSuchMarket { market: other.to_string() }.into());
+    }
+
+    let markets = allowed_markets(&api, markets).await?;
     api.output(reach::FollowMarkets { peer: name.clone(), markets }).await?;
 
     // The next call might otherwise be minutes away.
     api.output(command::Sync { peer: Some(name.clone()) }).await?;
     peer(api, ShowPeer::new(name)).await
+}
+
+/// Those of the first markets that this node may contact. Only a call shows that, since a name may have a private
+/// address. A market that is merely down stays.
+///
+/// # Errors
+/// [`NodeRefusal::MarketNotAllowed`] if it may contact none of them.
+async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<MarketUrl>> {
+    markets.truncate(MARKETS_MAX);
+    let mut clients = Vec::new();
+    for market in &markets {
+        clients.push(ours::client(api, market).await?);
+    }
+
+    let calls = Vec::from_iter(clients.iter().map(|client| client.about_within(ours::WAIT_MAX)));
+    let mut allowed = Vec::new();
+    for (market, answer) in markets.iter().zip(join_all(calls).await) {
+        if !matches!(answer, Err(MarketError::NotAllowed)) {
+            allowed.push(market.clone());
+        }
+    }
+
+    match markets.first() {
+        Some(first) if allowed.is_empty() => Err(MarketError::NotAllowed.at(first)),
+        _ => Ok(allowed),
+    }
 }
 
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {

@@ -8,7 +8,7 @@ use std::collections::HashSet;
 
 use allod_api::{EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs};
 use allod_messages::{Facts, Lang};
-use allod_protocol::model::refusal::Code;
+use allod_protocol::{model::refusal::Code, step::command::VerifiedView};
 use clap::Args;
 use itertools::Itertools;
 use serde_json::Value;
@@ -49,7 +49,8 @@ async fn log(session: &Session, args: LogArgs) -> Done {
     session.pages(request, &args.page).show("no-entries", row).await
 }
 
-/// This entry is written at each start and means nothing to a person, so it is hidden.
+/// This entry is written at each start, and when a market or a proof changes. It means nothing to a person, so it is
+/// hidden.
 const UNSAID: &str = "log-mailbox";
 
 pub fn row(entry: &EntryJson) -> Row {
@@ -130,5 +131,17 @@ async fn verify(session: &Session, peer: Option<&str>) -> Done {
             print(&known.unwrap_or_else(|| short_form(gap)))?;
         }
     }
-    if answer.ok { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole")) }
+    if answer.ok { Ok(()) } else { Err(verdict(&answer.gaps_of)) }
+}
+
+/// The error for these gaps. A history that is older than the peer's, or differs from it, is not damaged.
+fn verdict(gaps: &[LineJson]) -> CliError {
+    let are_all_among = |ids: &[&str]| !gaps.is_empty() && gaps.iter().all(|gap| ids.contains(&gap.id.as_str()));
+    if are_all_among(&[VerifiedView::OLDER_COPY]) {
+        CliError::failed(Code::Forked, "cli-log-older")
+    } else if are_all_among(&[VerifiedView::OLDER_COPY, "verify-fork"]) {
+        CliError::failed(Code::Forked, "cli-log-forked")
+    } else {
+        CliError::failed(Code::Damaged, "cli-log-not-whole")
+    }
 }

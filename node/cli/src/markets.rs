@@ -92,7 +92,10 @@ async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
     let consent = consent.required_by_node(session).await?;
     remark("markets-sees");
     consent.confirm(msg!("markets-follow-ask", market = &market, peer)).await?;
-    session.order(FollowMarkets::new(peer, markets), msg!("markets-followed", market, peer)).await
+
+    let left_out = session.answer(FollowMarkets::new(peer, markets.clone())).await?.other_markets;
+    markets.retain(|market| !left_out.contains(market));
+    say(msg!("markets-followed", market = markets.join(", "), peer))
 }
 
 fn lost_row(one: &LostBoxJson) -> Row {

@@ -147,6 +147,9 @@ async fn show(session: &Session, name: &str) -> Done {
     } else if !peer.offered_markets.is_empty() {
         say_with_try(msg!("markets-offered-line", peer = &peer.peer, market = peer.offered_markets.join(", ")))?;
     }
+    if let Some(market) = &peer.lost_box_at {
+        say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
+    }
     if peer.by_code {
         say(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
@@ -155,7 +158,7 @@ async fn show(session: &Session, name: &str) -> Done {
     }
     shown::say_unrecognised(&peer)?;
     shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
-    doubts::show(name, &peer.doubts)?;
+    shown::say_doubts(name, &peer)?;
     doubts::show_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {
         say_with_try(msg!(plain(&concern.id), count = concern.count, peer = &peer.peer))?;

@@ -1,6 +1,6 @@
 //! The result of one check of `doctor`.
 
-use allod_protocol::model::refusal::Fact;
+use allod_protocol::{model::refusal::Fact, step::command::VerifiedView};
 
 use crate::failure::Failure;
 
@@ -22,12 +22,15 @@ impl Check {
         Self { name, ok: false, id, facts: Vec::new() }
     }
 
-    /// The result of verifying this many entries of the logs.
-    pub fn of_logs(entries: u64, gaps: u64) -> Self {
-        match gaps {
-            0 => Self::ok("logs", "doctor-logs-ok").number("entries", entries),
-            _ => Self::bad("logs", "doctor-logs-gaps").number("entries", entries).number("gaps", gaps),
-        }
+    /// The result of verifying this many entries of the logs. `gaps` are the message ids of what was found.
+    pub fn of_logs(entries: u64, gaps: &[&str]) -> Self {
+        let damaged = gaps.iter().filter(|id| **id != VerifiedView::OLDER_COPY).count() as u64;
+        let check = match damaged {
+            0 if gaps.is_empty() => Self::ok("logs", "doctor-logs-ok"),
+            0 => Self::bad("logs", "doctor-logs-older"),
+            _ => return Self::bad("logs", "doctor-logs-gaps").number("entries", entries).number("gaps", damaged),
+        };
+        check.number("entries", entries)
     }
 
     pub fn text(mut self, name: &'static str, text: impl Into<String>) -> Self {
@@ -42,5 +45,18 @@ impl Check {
 
     pub fn failed(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
         Self { name, ok: false, id, facts }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_older_copy_is_no_gap_and_hides_none() {
+        assert_eq!(Check::of_logs(5, &[VerifiedView::OLDER_COPY]).id, "doctor-logs-older");
+
+        let damaged = Check::of_logs(5, &[VerifiedView::OLDER_COPY, "verify-missing"]);
+        assert_eq!(damaged, Check::bad("logs", "doctor-logs-gaps").number("entries", 5).number("gaps", 1));
     }
 }

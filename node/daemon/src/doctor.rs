@@ -13,10 +13,11 @@ use allod_protocol::{
     model::{
         market::MarketUrl,
         refusal::{Code, Fact},
+        time::Timestamp,
     },
     operations::view,
     step::{
-        command::{self, Concern, NodeKind, PeerState, PeerView},
+        command::{self, Concern, Delivery, NodeKind, PeerState, PeerView},
         store::StoreFault,
     },
 };
@@ -96,7 +97,8 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         .chain([reached(peers.as_deref()), memory()]);
     // That finding counts the peers "in all".
     let is_true = |check: &Check| sample.is_none() || check.id != "doctor-peers-ok";
-    checks.flat_map(|check| with_concerns(check, known)).filter(is_true).collect()
+    let checks = checks.flat_map(|check| with_concerns(check, known)).filter(is_true);
+    checks.chain(untold(known, node.clock.now().wall)).collect()
 }
 
 /// Adds what a company knows about calls from outside to the finding about its addresses.
@@ -154,15 +156,19 @@ async fn store(node: &Node) -> Check {
 
 async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
-    let (mut entries, mut gaps) = (0, 0);
+    let mut entries = 0;
+    let mut gaps = Vec::new();
     for peer in sample.map_or(vec![None], |sample| sample.iter().map(|peer| Some(peer.id.long())).collect()) {
         match node.engine.output(view::Verify { peer }).await {
-            Ok(verified) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
+            Ok(verified) => {
+                entries += verified.entries;
+                gaps.extend(verified.gaps.into_iter().map(|(id, _)| id));
+            }
             Err(failure) if failure.code == Code::Locked => return Check::bad(NAME, "doctor-logs-locked"),
             Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
         }
     }
-    Check::of_logs(entries, gaps)
+    Check::of_logs(entries, &gaps)
 }
 
 fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) -> Check {
@@ -232,10 +238,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         Some(all("doctor-peers-restored", &|peer| peer.state == first.state)?.text("peer", &first.peer))
     };
     let problem = |peer: &PeerView| {
-        // A phone has no address, and is closed most of the time. What is sent to it waits at a market.
-        let is_closed_phone =
-            peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Vendor);
-        if peer.state == PeerState::Paired && !peer.online && !is_closed_phone { peer.last_problem } else { None }
+        if peer.state == PeerState::Paired && !peer.online && !is_phone(peer) { peer.last_problem } else { None }
     };
     let online = peers.iter().filter(|peer| peer.online).count() as u64;
     let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count() as u64;
@@ -253,6 +256,24 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .or_else(|| all("doctor-peers-refused", &|peer| matches!(problem(peer), Some(("peer-refused", _)))))
         .or_else(|| all("doctor-peers-waiting", &|peer| problem(peer).is_some()))
         .unwrap_or_else(|| Check::ok(NAME, "doctor-peers-ok").number("peers", paired).number("online", online))
+}
+
+/// A phone has no address, and is closed most of the time. What is sent to it waits at a market.
+fn is_phone(peer: &PeerView) -> bool {
+    peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Vendor)
+}
+
+/// Reports the offline peers that may still read what was taken back, also after the relationship has ended.
+fn untold(peers: &[PeerView], now: Timestamp) -> Option<Check> {
+    let may_read = |peer: &&PeerView| {
+        let Some(untold) = &peer.untold else { return false };
+        let awaits_phone = is_phone(peer) && untold.delivery == Delivery::Kept;
+        !peer.online && !awaits_phone && now < untold.readable_until
+    };
+    let first = peers.iter().find(may_read)?;
+
+    let names = peers.iter().filter(may_read).map(|peer| &peer.peer).join(", ");
+    Some(Check::bad("peers", "doctor-peers-untold").text("peers", names).text("peer", &first.peer))
 }
 
 /// Reports the first doubt about a peer's identity whose message id is `wanted`.
@@ -273,8 +294,6 @@ fn memory() -> Check {
 
 #[cfg(test)]
 mod tests {
-    use allod_protocol::model::time::Timestamp;
-
     use super::*;
     use crate::fixtures::peer;
 
@@ -317,6 +336,30 @@ mod tests {
         assert_eq!((check.ok, check.id), (false, "doctor-peers-refused"));
         assert_eq!(check.facts, [("peers", Fact::Text("shop".to_owned()))]);
         assert_eq!(reached(Some(&peers[..1])).id, "doctor-peers-waiting");
+    }
+
+    #[test]
+    fn a_revocation_that_has_not_arrived_is_named_after_the_end_until_the_copy_expires() {
+        let at = Timestamp::from_millis;
+        let waiting = command::Untold {
+            selectors: Vec::new(),
+            ended: at(0),
+            since: at(0),
+            readable_until: at(10),
+            delivery: Delivery::Queued,
+            is_market_failing: false,
+            is_paused: false,
+            is_superseded: false,
+            is_everything: false,
+        };
+        let peers = [
+            PeerView { online: false, ..peer("bank", PeerState::Closed) },
+            PeerView { online: false, untold: Some(waiting), ..peer("shop", PeerState::Closed) },
+        ];
+
+        let named = Check::bad("peers", "doctor-peers-untold").text("peers", "shop").text("peer", "shop");
+        assert_eq!(untold(&peers, at(9)), Some(named));
+        assert_eq!(untold(&peers, at(10)), None);
     }
 
     #[test]

@@ -254,6 +254,8 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         suspended: state == PeerState::Restored,
         knows_newer: false,
         may_hold_unlisted: false,
+        all_taken_back: None,
+        lost_box_at: None,
         needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),

@@ -125,11 +125,14 @@ revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has remov
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
 revoke-kept = { told-word-kept }. A market can lose a message, so open Allod and look again until { $peer } has confirmed.
+revoke-kept-copy = { told-word-kept }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
 revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts after the pause.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.
 revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
 loans-unlisted = This copy of your data may not list all that { $peer } gets from you. Taking everything back ends the rest too.
     .try = allod take-back { $peer }
+loans-all-taken-back = { told-word-delivered }: you took everything back from { $peer } on { $day }. This copy of your data can’t show whether another has lent anything since.
+page-take-back-since = End any loans made since
 revoke-everything-ask = This copy of your data may not list all your loans. Take everything back from { $peer }?
 revoke-anything = anything
 revoke-limits = { $peer } may remember what it has already read.
@@ -206,40 +209,45 @@ event-gave-back = given back between you and { $peer }: { $selectors } ({ $grant
 event-purged = { $peer } says it has removed its copy ({ $grant })
 event-used = { $peer } read { $path } ({ $grant })
 event-kept = { $peer } keeps { $path } in its own database; reads there aren’t counted ({ $grant })
-log-kept = kept in its own database: { $selectors }; reads there aren’t counted
-log-used-and-kept = used { $selectors } ({ $count } { $count ->
+log-unlisted = something that isn’t listed here
+log-things = { $has-selectors ->
+    [no] { log-unlisted }
+   *[yes] { $selectors }
+ }
+log-kept = kept in its own database: { log-things }; reads there aren’t counted
+log-used-and-kept = used { log-things } ({ $count } { $count ->
     [1] time
    *[other] times
  }), and kept in its own database: { $kept }; reads there aren’t counted
-log-granted = lent { $selectors }, for { $purpose }, { $mode ->
+log-granted = lent { log-things }, for { $purpose }, { $mode ->
     [follow] with later changes
     [once] as it is now
    *[reference] to be read here each time
  }
-log-keys = new keys for { $selectors }
+log-keys = new keys for { log-things }
 log-cells = { $count } { $count ->
     [1] value
    *[other] values
- } of { $selectors }{ $gone ->
+ } of { log-things }{ $gone ->
     [0] {""}
    *[other] {" "}({ $gone } removed)
  }
-log-revoked = took back { $selectors }
-log-expired = said the loan of { $selectors } has ended
-log-gave-back = gave back { $selectors }
-log-gift = gave { $selectors } to keep
-log-gift-stopped = stopped sending updates to { $selectors }
-log-gift-refused = refused further updates to { $selectors }
-log-gift-ended = expects no more updates to { $selectors }
-log-purged = said it had removed its copy of { $selectors }
+log-revoked = took back { log-things }
+log-expired = said the loan of { log-things } has ended
+log-gave-back = gave back { log-things }
+log-gift = gave { log-things } to keep
+log-gift-stopped = stopped sending updates to { log-things }
+log-gift-refused = refused further updates to { log-things }
+log-gift-ended = expects no more updates to { log-things }
+log-purged = said it had removed its copy of { log-things }
 log-purged-unknown = said it had removed its copy of a loan that isn’t listed here
-log-purged-cells = said it had discarded the values removed from { $selectors }
-log-read = asked to read { $selectors }
-log-served = replied with the value of { $selectors }
-log-served-nothing = replied that { $selectors } is empty
-log-served-refused = refused to provide { $selectors }
-log-served-too-many = refused: too many reads of { $selectors }
-log-used = used { $selectors } ({ $count } { $count ->
+log-purged-cells = said it had discarded the values removed from { log-things }
+log-read = asked to read { log-things }
+log-served = replied with the value of { log-things }
+log-served-nothing = replied that { log-things } is empty
+log-served-refused = refused to provide { log-things }
+log-served-too-many = refused: too many reads of { log-things }
+log-used = used { log-things } ({ $count } { $count ->
     [1] time
    *[other] times
  })

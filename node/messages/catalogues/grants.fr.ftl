@@ -125,11 +125,14 @@ revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir sup
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
 revoke-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
+revoke-kept-copy = { told-word-kept }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
 revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’après la pause.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
 revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
 loans-unlisted = Cette copie de vos données ne connaît peut-être pas tout ce que reçoit { $peer }. Tout reprendre met aussi fin au reste.
     .try = allod take-back { $peer }
+loans-all-taken-back = { told-word-delivered } : vous avez tout repris à { $peer } le { $day }. Cette copie de vos données ignore si une autre a prêté quelque chose depuis.
+page-take-back-since = Mettre fin aux prêts faits depuis
 revoke-everything-ask = Cette copie de vos données ne connaît peut-être pas tous vos prêts. Tout reprendre à { $peer } ?
 revoke-anything = rien
 revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
@@ -200,38 +203,43 @@ event-gave-back = rendu entre vous et { $peer } : { $selectors } ({ $grant })
 event-purged = { $peer } dit avoir supprimé sa copie ({ $grant })
 event-used = { $peer } a lu { $path } ({ $grant })
 event-kept = { $peer } conserve { $path } dans sa propre base ; ce qui y est lu n’est pas compté ({ $grant })
-log-kept = conserve { $selectors } dans sa propre base ; ce qui y est lu n’est pas compté
-log-used-and-kept = a utilisé { $selectors } ({ $count } fois), et conserve { $kept } dans sa propre base ; ce qui y est lu n’est pas compté
-log-granted = a prêté { $selectors }, pour { $purpose }, { $mode ->
+log-unlisted = quelque chose qui ne figure pas ici
+log-things = { $has-selectors ->
+    [no] { log-unlisted }
+   *[yes] { $selectors }
+ }
+log-kept = conserve { log-things } dans sa propre base ; ce qui y est lu n’est pas compté
+log-used-and-kept = a utilisé { log-things } ({ $count } fois), et conserve { $kept } dans sa propre base ; ce qui y est lu n’est pas compté
+log-granted = a prêté { log-things }, pour { $purpose }, { $mode ->
     [follow] avec les changements à venir
     [once] sans les changements à venir
    *[reference] à lire ici à chaque fois
  }
-log-keys = nouvelles clés pour { $selectors }
+log-keys = nouvelles clés pour { log-things }
 log-cells = { $count } { $count ->
     [0] valeur
     [1] valeur
    *[other] valeurs
- } de { $selectors }{ $gone ->
+ } de { log-things }{ $gone ->
     [0] {""}
    *[other] {" "}({ $gone } retirées)
  }
-log-revoked = a repris { $selectors }
-log-expired = a dit que le prêt de { $selectors } est fini
-log-gave-back = a rendu { $selectors }
-log-gift = a donné { $selectors } pour de bon
-log-gift-stopped = n’envoie plus les changements de { $selectors }
-log-gift-refused = ne veut plus recevoir { $selectors }
-log-gift-ended = n’attend plus de changements de { $selectors }
-log-purged = dit avoir supprimé sa copie de { $selectors }
+log-revoked = a repris { log-things }
+log-expired = a dit que le prêt de { log-things } est fini
+log-gave-back = a rendu { log-things }
+log-gift = a donné { log-things } pour de bon
+log-gift-stopped = n’envoie plus les changements de { log-things }
+log-gift-refused = ne veut plus recevoir { log-things }
+log-gift-ended = n’attend plus de changements de { log-things }
+log-purged = dit avoir supprimé sa copie de { log-things }
 log-purged-unknown = a dit avoir supprimé sa copie d’un prêt qui ne figure pas ici
-log-purged-cells = dit avoir supprimé les valeurs retirées de { $selectors }
-log-read = a demandé à lire { $selectors }
-log-served = a répondu avec la valeur de { $selectors }
-log-served-nothing = a répondu que { $selectors } est vide
-log-served-refused = a refusé de répondre pour { $selectors }
-log-served-too-many = a refusé : trop de lectures de { $selectors }
-log-used = a utilisé { $selectors } ({ $count } fois)
+log-purged-cells = dit avoir supprimé les valeurs retirées de { log-things }
+log-read = a demandé à lire { log-things }
+log-served = a répondu avec la valeur de { log-things }
+log-served-nothing = a répondu que { log-things } est vide
+log-served-refused = a refusé de répondre pour { log-things }
+log-served-too-many = a refusé : trop de lectures de { log-things }
+log-used = a utilisé { log-things } ({ $count } fois)
 
 ## Aide.
 

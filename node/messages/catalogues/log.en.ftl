@@ -2,6 +2,10 @@
 
 cli-log-not-whole = The history is damaged.
     .try = allod doctor
+cli-log-older = The history is intact, but this is an older copy of your data.
+    .try = allod doctor
+cli-log-forked = The history is intact, but the other side has a different one.
+    .try = allod doctor
 
 ## Output.
 

@@ -2,6 +2,10 @@
 
 cli-log-not-whole = L’historique est endommagé.
     .try = allod doctor
+cli-log-older = L’historique est intact, mais cette copie de vos données n’est pas la plus récente.
+    .try = allod doctor
+cli-log-forked = L’historique est intact, mais l’autre partie en a un différent.
+    .try = allod doctor
 
 ## Affichage.
 

@@ -155,6 +155,8 @@ doctor-logs-gaps = { $gaps } { $gaps ->
    *[other] gaps
  } in { $entries } entries
     .try = allod log --verify
+doctor-logs-older = Your history is intact, but another copy of your data has a newer one.
+    .try = use the newer copy, if you have it; allod log --verify says who has seen it
 doctor-logs-locked = not checked, because Allod is locked
     .try = allod unlock
 doctor-logs-failed = couldn’t be checked ({ $detail })
@@ -218,6 +220,8 @@ doctor-peers-refused = A computer at the address for { $peers } responded but di
     .try = the other computer, if there is one; otherwise ask them
 doctor-peers-waiting = Couldn’t reach: { $peers }
     .try = allod peers show NAME
+doctor-peers-untold = What you took back may still be readable by { $peers }. No confirmation has arrived yet.
+    .try = leave Allod running; allod peers show { $peer } says more
 doctor-peers-older = Your data is older than the version last seen by { $peers }. Sharing with them has stopped.
     .try = the newer version of your data, if you have it; otherwise allod forget NAME, and ask the other side to do the same; then connect again
 doctor-peers-frozen = Your history doesn’t match the one held by { $peers }.

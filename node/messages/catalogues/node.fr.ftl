@@ -155,6 +155,8 @@ doctor-logs-gaps = { $gaps } { $gaps ->
    *[other] trous
  } dans { $entries } entrées
     .try = allod log --verify
+doctor-logs-older = Votre historique est intact, mais une autre copie de vos données en a un plus récent.
+    .try = utiliser la copie la plus récente, si vous l’avez ; allod log --verify indique qui l’a vue
 doctor-logs-locked = pas de vérification tant qu’Allod est verrouillé
     .try = allod unlock
 doctor-logs-failed = vérification impossible ({ $detail })
@@ -215,6 +217,8 @@ doctor-peers-refused = Un ordinateur a répondu à l’adresse connue pour { $pe
     .try = l’autre ordinateur, s’il y en a un ; sinon, leur poser la question
 doctor-peers-waiting = Impossible de joindre { $peers }
     .try = allod peers show NOM
+doctor-peers-untold = Ce que vous avez repris est peut-être encore lisible par { $peers }. Aucune confirmation n’est arrivée.
+    .try = laisser Allod tourner ; allod peers show { $peer } en dit plus
 doctor-peers-older = Vos données sont plus anciennes que la version vue par { $peers }. Plus rien n’est partagé entre vous.
     .try = la version plus récente de vos données, si vous l’avez ; sinon allod forget NOM, et demander à l’autre partie d’en faire autant ; puis vous relier de nouveau
 doctor-peers-frozen = Votre historique diffère de celui conservé par { $peers }.

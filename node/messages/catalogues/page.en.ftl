@@ -451,6 +451,9 @@ page-untold-line = { $status } { $reading ->
  }
 page-untold-away = { told-keep-open } { $peer } has been unreachable { $since }.
 page-untold-do = Allod will keep trying while it’s running. You can also write to { $peer } and tell it to stop using this. If it has moved, ask it for a new code.
+page-untold-do-wait = Allod will keep trying while it’s running. You can also write to { $peer } yourself.
+page-untold-do-market = { page-untold-do-wait } If the market stays down, ask for a new code.
+page-untold-title-copy = { $peer } hasn’t confirmed here that it no longer gets { $things }
 page-untold-what = What you can do
 page-untold-notice = { $peer } hasn’t been told that you took something back
 page-untold-notice-then = Allod will keep trying. See what else you can do.

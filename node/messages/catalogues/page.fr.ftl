@@ -450,6 +450,9 @@ page-untold-line = { $status } { $reading ->
  }
 page-untold-away = { told-keep-open } { $peer } est injoignable { $since }.
 page-untold-do = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire à { $peer } de ne plus s’en servir. Si elle a déménagé, demandez-lui un nouveau code.
+page-untold-do-wait = Allod réessaie tant qu’il tourne. Vous pouvez aussi écrire vous-même à { $peer }.
+page-untold-do-market = { page-untold-do-wait } Si le marché reste en panne, demandez un nouveau code.
+page-untold-title-copy = { $peer } n’a pas confirmé ici ne plus recevoir { $things }
 page-untold-what = Ce que vous pouvez faire
 page-untold-notice = { $peer } ne sait pas encore que vous avez repris quelque chose
 page-untold-notice-then = Allod réessaie. Voyez ce que vous pouvez faire d’autre.

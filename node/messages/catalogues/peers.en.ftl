@@ -36,9 +36,10 @@ told-contested = { $peer } won’t get this because its data or yours is in use 
     .try = allod peers show { $peer }
 told-paused-there = { told-word-queued }. { $peer } will accept this once it has confirmed your restore, or after its pause.
     .try = allod peers show { $peer }
-told-market = { told-keep-open } { $has-market ->
-    [yes] You reach { $peer } through { $market }, which isn’t working.
-   *[no] The market through which you reach { $peer } isn’t working.
+told-market = { told-keep-open } { $market_count ->
+    [0] No market through which you reach { $peer } is working.
+    [1] You reach { $peer } through { $market }, which isn’t working.
+   *[other] You reach { $peer } through { $market }, which aren’t working.
  }
     .try = allod peers show { $peer }
 peer-state-paused = paused: it restored a backup
@@ -131,6 +132,14 @@ peer-untold = { $peer } hasn’t been told that it no longer gets { $things }. {
    *[open] It can read its copy until it hears about this.
  }
     .try = leave Allod running so it can keep trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
+peer-untold-market = { peer-untold }
+    .try = leave Allod running in case the market comes back; if { $peer } has a new one: allod market follow { $peer }
+peer-untold-paused = { peer-untold }
+    .try = leave Allod running until the pause ends, or ask { $peer } whether it restored a backup, then: allod resume { $peer }
+peer-untold-online = { peer-untold }
+    .try = leave Allod running, and look again in a few minutes: allod peers show { $peer }
+peer-untold-copy = { $peer } hasn’t confirmed to this copy of your data that it no longer gets { $things }. { $status }
+    .try = look on the other copy, or run allod stop there and leave this one running
 peer-untold-away = { told-word-queued }: Allod hasn’t reached it since { $since }.
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
@@ -169,7 +178,7 @@ event-peer-restored = { $peer } says it restored its data from a backup
 event-resumed = your loans to { $peer } have resumed
 event-notice = { $peer } sent a notice; see allod log
 log-profile = changed name or addresses; calls itself { $name } (not checked)
-log-mailbox = restarted; calls itself { $name } (not checked)
+log-mailbox = sent its details again, with the same name and addresses; calls itself { $name } (not checked)
 log-resumed = listed what is still active after a restore
 log-closed = disconnected
 log-rekey = a step in the monthly key change

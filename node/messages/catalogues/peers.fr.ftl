@@ -36,9 +36,10 @@ told-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres ser
     .try = allod peers show { $peer }
 told-paused-there = { told-word-queued }. { $peer } le recevra après avoir confirmé votre restauration, ou à la fin de sa pause.
     .try = allod peers show { $peer }
-told-market = { told-keep-open } { $has-market ->
-    [yes] Vous joignez { $peer } par { $market }, qui ne fonctionne pas.
-   *[no] Le marché par lequel vous joignez { $peer } ne fonctionne pas.
+told-market = { told-keep-open } { $market_count ->
+    [0] Aucun marché par lequel vous joignez { $peer } ne fonctionne.
+    [1] Vous joignez { $peer } par { $market }, qui ne fonctionne pas.
+   *[other] Vous joignez { $peer } par { $market }, qui ne fonctionnent pas.
  }
     .try = allod peers show { $peer }
 peer-state-paused = en pause : une sauvegarde a été restaurée
@@ -131,6 +132,14 @@ peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
     .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
+peer-untold-market = { peer-untold }
+    .try = laissez Allod tourner, le marché peut revenir ; si { $peer } en a un nouveau : allod market follow { $peer }
+peer-untold-paused = { peer-untold }
+    .try = laissez Allod tourner jusqu’à la fin de la pause, ou vérifiez la restauration auprès de { $peer }, puis : allod resume { $peer }
+peer-untold-online = { peer-untold }
+    .try = laissez Allod tourner, et regardez de nouveau dans quelques minutes : allod peers show { $peer }
+peer-untold-copy = { $peer } n’a pas confirmé à cette copie de vos données ne plus recevoir { $things }. { $status }
+    .try = regardez sur l’autre copie, ou tapez-y allod stop et laissez tourner celle-ci
 peer-untold-away = { told-word-queued } : aucun contact depuis le { $since }.
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
@@ -169,7 +178,7 @@ event-peer-restored = { $peer } dit avoir restauré une sauvegarde de ses donné
 event-resumed = { $peer } reçoit de nouveau vos informations
 event-notice = { $peer } a envoyé un avis, à lire avec allod log
 log-profile = a changé de nom ou d’adresses ; se nomme { $name } (non vérifié)
-log-mailbox = a redémarré ; se nomme { $name } (non vérifié)
+log-mailbox = a renvoyé sa présentation, sans changer de nom ni d’adresses ; se nomme { $name } (non vérifié)
 log-resumed = a fait le point après une restauration
 log-closed = a mis fin à la relation
 log-rekey = une étape du changement mensuel des clés

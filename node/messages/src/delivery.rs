@@ -31,7 +31,15 @@ impl Progress {
     /// The revocations that a peer has not heard of.
     #[must_use]
     pub fn of_untold(untold: &UntoldJson) -> Self {
-        let because = if untold.market_failing { Some(Hindrance::Market) } else { None };
+        let because = if untold.paused {
+            Some(Hindrance::Paused)
+        } else if untold.market_failing {
+            Some(Hindrance::Market)
+        } else if untold.superseded {
+            Some(Hindrance::OlderCopy)
+        } else {
+            None
+        };
         Self { delivery: known(untold.delivery.as_ref()), because }
     }
 
@@ -75,6 +83,24 @@ impl Progress {
         self.delivery == Delivery::Queued && matches!(self.because, None | Some(Hindrance::Offline))
     }
 
+    /// Whether another copy of this home may collect the answer to a revocation that waits at a market.
+    #[must_use]
+    pub fn may_go_to_copy(self) -> bool {
+        self.delivery == Delivery::Kept && self.because == Some(Hindrance::OlderCopy)
+    }
+
+    /// The id of the message about revocations that have not arrived. Its advice fits what holds them up.
+    #[must_use]
+    pub fn untold_id(self) -> &'static str {
+        match self.because {
+            _ if self.may_go_to_copy() => "peer-untold-copy",
+            Some(Hindrance::Market) => "peer-untold-market",
+            Some(Hindrance::Paused) => "peer-untold-paused",
+            Some(Hindrance::Unanswered) => "peer-untold-online",
+            _ => "peer-untold",
+        }
+    }
+
     /// The id of the sentence about a loan or a change. It takes the facts that [`Self::of_change`] gives.
     #[must_use]
     pub fn id(self) -> &'static str {
@@ -107,6 +133,7 @@ impl Progress {
         let id = match (self.delivery, self.because) {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
+            _ if self.may_go_to_copy() => "revoke-kept-copy",
             (Delivery::Kept, _) => "revoke-kept",
             (Delivery::Queued, Some(Hindrance::Paused)) => "revoke-doubted",
             (Delivery::Queued, Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised)) => self.id(),
@@ -143,7 +170,7 @@ fn known(delivery: Option<&Word<Delivery>>) -> Delivery {
 }
 
 fn about(id: &str, peer: &str, markets: &[String]) -> Message {
-    msg!(id, peer, peers = peer, count = 1_u64, market = markets.join(", "))
+    msg!(id, peer, peers = peer, count = 1_u64, market = markets.join(", "), market_count = markets.len())
 }
 
 #[cfg(test)]
@@ -171,5 +198,46 @@ mod tests {
         let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
         let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
         assert!(said.contains("https://one.example, which isn’t working"), "{said}");
+    }
+
+    #[test]
+    fn several_markets_are_named_in_the_plural() {
+        let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
+        let markets = ["one".to_owned(), "two".to_owned()];
+        for (lang, words) in [(Lang::English, "one, two, which aren’t"), (Lang::French, "ne fonctionnent pas")] {
+            let said = Messages::of(lang).text(progress.of_end("shop", &markets));
+            assert!(said.contains(words), "{said}");
+        }
+    }
+
+    #[test]
+    fn the_advice_about_a_revocation_that_has_not_arrived_fits_its_cause() {
+        for (cause, wanted) in [
+            ("everything", "allod accept --moved shop"),
+            ("market_failing", "allod market follow shop"),
+            ("paused", "allod resume shop"),
+            ("superseded", "allod stop"),
+        ] {
+            let untold = serde_json::json!({
+                "selectors": [],
+                "delivery": "kept",
+                "since": "2027-01-01T00:00:00Z",
+                "readable_until": null,
+                (cause): true,
+            });
+            let id = Progress::of_untold(&serde_json::from_value(untold).unwrap()).untold_id();
+            for messages in Lang::iter().map(Messages::of) {
+                let message = msg!(id, peer = "shop", things = "x", status = "y", reading = "open", until = "");
+                let (what, advice) = messages.two_lines(message);
+                assert!(advice.contains(wanted) && !what.contains('{'), "{cause}: {what} {advice}");
+            }
+        }
+    }
+
+    #[test]
+    fn an_older_copy_is_told_that_the_newer_one_may_get_its_confirmation() {
+        let progress = Progress { delivery: Delivery::Kept, because: Some(Hindrance::OlderCopy) };
+        let said = Messages::of(Lang::English).text(progress.of_end("shop", &[]));
+        assert!(said.contains("another copy"), "{said}");
     }
 }

@@ -272,6 +272,17 @@ fn a_purpose_among_the_facts_is_said_in_words() {
 }
 
 #[test]
+fn a_line_of_the_log_about_an_unknown_loan_has_no_hole() {
+    for (lang, words) in [(Lang::English, "isn’t listed here"), (Lang::French, "ne figure pas ici")] {
+        for id in ["log-used", "log-kept", "log-read", "log-revoked", "log-expired", "log-gave-back", "log-cells"] {
+            let said = |selectors: &str| Messages::of(lang).text(msg!(id, selectors, count = 2_u64, gone = 0_u64));
+            assert!(said("").contains(words), "{}", said(""));
+            assert!(said("a/b/c").contains("a/b/c") && !said("a/b/c").contains(words), "{}", said("a/b/c"));
+        }
+    }
+}
+
+#[test]
 fn a_time_among_the_facts_is_shown_as_one_whatever_it_is_called() {
     let facts =
         Facts::of_json(&serde_json::json!({ "due": "1970-01-01T00:00:01.000Z", "cell": "1970-01-01T00:00:01Z" }));

@@ -144,7 +144,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         @if !heard { (crate::markets::offer(&context, &view)) }
-        @if view.may_hold_unlisted && !what.is_empty() && !context.is_company() {
+        @if view.needs_taking_back_all() && !what.is_empty() && !context.is_company() {
             p { (say_about("loans-unlisted", peer)) }
             (link_line(take_back_path(peer, &[]), "page-take-back-all"))
         }

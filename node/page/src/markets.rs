@@ -105,9 +105,11 @@ fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
 }
 
 async fn follow(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let markets = sent.all("market");
+    let mut markets = sent.all("market");
+    let peer = context.call_or_back(FollowMarkets::new(&name, markets.clone()), company_path(&name)).await?;
+
+    markets.retain(|market| peer.other_markets.iter().all(|left_out| left_out != market));
     let market = all_names(&markets);
-    context.call_or_back(FollowMarkets::new(&name, markets), company_path(&name)).await?;
     Ok(context.done(company_path(&name), msg!("markets-followed", peer = &name, market)))
 }
 

@@ -36,6 +36,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
     };
     html! {
         (unrecognised::note(peer))
+        @if let Some(market) = &peer.lost_box_at { (remark(msg!("markets-lost-peer", peer = name, market))) }
         @if let Some(check) = peer.restore_check.as_ref().filter(|check| check.confirmed.is_some()) {
             @let at = locale().day(&check.confirmed);
             (remark(msg!("domain-restore-confirmed", peer = name, site = check.site(), at)))
@@ -52,7 +53,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
                     "doubt-we-are-paused" if context.is_company() => (paragraph("page-doubt-publish")),
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
                     _ => {
-                        @if peer.may_hold_unlisted && !context.is_company() {
+                        @if peer.needs_taking_back_all() && !context.is_company() {
                             (link_line(take_back_path(name, &[]), "page-take-back-all"))
                         }
                         (link_line(path("end"), "page-doubt-end"))

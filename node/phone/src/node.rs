@@ -217,7 +217,8 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
-    Ok(allod_messages::doctor::report([Check::of_logs(verified.entries, verified.gaps.len() as u64)]))
+    let gaps = Vec::from_iter(verified.gaps.iter().map(|(id, _)| *id));
+    Ok(allod_messages::doctor::report([Check::of_logs(verified.entries, &gaps)]))
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {

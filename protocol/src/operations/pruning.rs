@@ -66,7 +66,8 @@ enum Part {
 
 /// The rows of this home that fit into `max_bytes`, or `None` if the person's own data does not.
 ///
-/// It reads all that is stored, so its time grows with what peers have sent.
+/// It reads all that is stored, so its time grows with what peers have sent. It is one step, since a backup is of one
+/// moment and the store keeps no snapshot between steps.
 pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     let (home, _) = tx.snapshot();
     let peers = Relationship::all(tx)?;

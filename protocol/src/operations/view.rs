@@ -46,8 +46,9 @@ use crate::{
         ask::Ask,
         delivery, gift,
         grant::{Ended, Grant, hex},
+        recalls,
         status::Evidence,
-        suspended, usage,
+        suspended, sweeps, usage,
     },
     step::{
         command::{
@@ -109,10 +110,10 @@ pub(crate) fn page_of_peers(
     after: Option<RelationshipId>,
     limit: usize,
 ) -> StoreResult<Vec<Relationship>> {
-    use Table::{Arrivals, Chosen, Concerns, Grants, OwnLogs, TheirLogs, Vocabularies};
+    use Table::{Arrivals, Chosen, Concerns, Grants, LostBoxes, OwnLogs, TheirLogs, Vocabularies};
     let page = Relationship::page(tx, after, limit)?;
     tx.prefetch(
-        [OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies, Concerns],
+        [OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies, Concerns, LostBoxes],
         page.iter().map(|peer| peer.id),
     )?;
     Ok(page)
@@ -131,6 +132,9 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
     let chosen = Chosen::of(tx, relationship.id)?;
     let arrival = Arrival::of(tx, relationship.id)?;
     let uncompared = arrival.by_code.map(|by_code| by_code.words).or(arrival.by_offer);
+    let may_hold_unlisted = relationship.state != PeerState::Closed && recalls::may_lack_loans(tx, relationship)?;
+    let all_taken_back = if may_hold_unlisted { sweeps::received(tx, relationship.id, own.log)? } else { None };
+
     Ok(PeerView {
         is_device: !about::is_companys(tx)? && tx.has(&Key::device(relationship.id))?,
         by_code: uncompared.is_some(),
@@ -159,8 +163,9 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
-        may_hold_unlisted: relationship.state != PeerState::Closed
-            && crate::sharing::recalls::may_lack_loans(tx, relationship)?,
+        may_hold_unlisted,
+        all_taken_back,
+        lost_box_at: relationship.lost_box_at(tx)?,
         needs_letters: confirmed && needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.addresses(),
@@ -222,7 +227,12 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
         untold.add(at.min(now), Timestamp::NEVER, stage);
         untold.is_everything = true;
     }
-    Ok(all.map(|untold| Untold { is_market_failing: evidence.recalls.is_refused, ..untold }))
+    Ok(all.map(|untold| Untold {
+        is_market_failing: evidence.recalls.is_refused,
+        is_paused: relationship.doubts.paused_until.is_some(),
+        is_superseded: relationship.is_superseded(),
+        ..untold
+    }))
 }
 
 fn last_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Timestamp> {
@@ -238,6 +248,8 @@ impl Untold {
             readable_until: Timestamp::default(),
             delivery: Delivery::Kept,
             is_market_failing: false,
+            is_paused: false,
+            is_superseded: false,
             is_everything: false,
         }
     }

@@ -63,6 +63,17 @@ impl Relationship {
         Ok(())
     }
 
+    /// The market that has lost our box for this peer, for as long as [`LostBoxes`] lists the peer.
+    pub(crate) fn lost_box_at(&self, tx: &Tx<'_>) -> StoreResult<Option<MarketUrl>> {
+        if self.boxes.is_needed
+            && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
+            && self.is_lending_to_us(tx)?
+        {
+            return Ok(Some(lost.market));
+        }
+        Ok(None)
+    }
+
     fn is_own_box(&self, address: &BoxAddress) -> bool {
         self.boxes.access_to(&address.market).is_some()
             && BoxSecret::at(&self.box_seed(), &address.market).name() == address.name

@@ -300,6 +300,12 @@ pub(crate) fn record_receipt(
         }
         row.sweep.take_if(|open| Some(open.sweep) == sent.recall.sweep);
     })?;
+    if let Some(sweep) = sent.recall.sweep
+        && may_lack_loans(tx, peer)?
+    {
+        let own = log::own(tx, peer)?;
+        sweeps::note_receipt(tx, peer.id, own.log, sweep)?;
+    }
     Ok(tx.written() != before)
 }
 

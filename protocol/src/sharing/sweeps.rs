@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::RelationshipId,
+        id::{LogId, RelationshipId},
         limits::{SWEEPS_NAMED_MAX, SWEEPS_REMEMBERED_MAX},
         time::Timestamp,
     },
@@ -22,6 +22,8 @@ struct Sweeps {
     theirs: Vec<Sweep>,
     /// The time of the newest that had to make room there. None of that time or earlier acts.
     forgotten_through: Timestamp,
+    /// The log that we wrote when a receipt came for our newest, and when that sweep was made.
+    received: Option<(LogId, Timestamp)>,
 }
 
 impl Coded for Sweeps {}
@@ -38,8 +40,26 @@ pub(crate) fn make(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> 
     let mut row = Sweeps::of(tx, peer)?;
     row.ours.insert(0, sweep);
     row.ours.truncate(SWEEPS_NAMED_MAX);
+    row.received = None;
     tx.put(&Key::sweeps(peer), &row);
     Ok(sweep)
+}
+
+/// Notes that the peer has signed a receipt for this sweep, unless we have made a newer one.
+pub(crate) fn note_receipt(tx: &mut Tx<'_>, peer: RelationshipId, log: LogId, sweep: Sweep) -> StoreResult<()> {
+    let mut row = Sweeps::of(tx, peer)?;
+    if row.received.is_none() && row.ours.first() == Some(&sweep) {
+        row.received = Some((log, sweep.at));
+        tx.put(&Key::sweeps(peer), &row);
+    }
+    Ok(())
+}
+
+/// When our newest sweep was made, if its receipt came while we wrote this log. One from before a restore says nothing
+/// of the loans that the backup lacks.
+pub(crate) fn received(tx: &Tx<'_>, peer: RelationshipId, log: LogId) -> StoreResult<Option<Timestamp>> {
+    let received = Sweeps::of(tx, peer)?.received;
+    Ok(received.filter(|(then, _)| *then == log).map(|(_, at)| at))
 }
 
 /// Our last sweeps, for an entry that lends or lists loans.

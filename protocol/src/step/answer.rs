@@ -80,6 +80,11 @@ pub struct VerifiedView {
     pub heads: Vec<(String, u64, String)>,
 }
 
+impl VerifiedView {
+    /// The gap that is no damage: the logs are intact, and the peer has seen a newer copy of this home.
+    pub const OLDER_COPY: &str = "older-copy";
+}
+
 /// Something that happened, for `watch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchEvent {

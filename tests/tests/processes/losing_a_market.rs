@@ -1,4 +1,6 @@
-//! Tests of what a customer and a shop are shown when a market is new, or ends.
+//! Tests of what a customer and a shop are shown when a market is new or ends, or a home is an older copy.
+
+use std::{fs, process::Command};
 
 use allod_harness::{Engine, World, until};
 
@@ -9,7 +11,7 @@ use crate::{
 };
 
 #[test]
-fn a_new_market_takes_one_tap_and_is_not_offered_while_a_direct_connection_works() {
+fn a_new_market_is_offered_once_a_direct_connection_fails_and_refused_without_a_public_address() {
     let world = World::new(Engine::Sled);
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
     let (_market, url) = market_of(&world, &shop);
@@ -20,9 +22,11 @@ fn a_new_market_takes_one_tap_and_is_not_offered_while_a_direct_connection_works
     shop.stop();
     until("Today offers it", 60, || read(&mut page, "/").contains(&url));
     page.submit("/", "/companies/shop/markets", &format!("market={url}"));
+    let said = ana.refused("market follow shop --yes").message;
+    assert!(said.contains(&format!("Allod won’t contact {url}")), "{said}");
 
-    let followed = ana.does("peers show shop");
-    assert!(followed["markets"][0] == url && followed["offered_markets"].is_null(), "{followed}");
+    let unchanged = ana.does("peers show shop");
+    assert!(unchanged["markets"].is_null() && unchanged["other_markets"][0] == url, "{unchanged}");
 }
 
 #[test]
@@ -39,4 +43,47 @@ fn a_shops_today_and_its_doctor_name_the_same_silent_market() {
     let finding = format!("Your market {url} isn’t responding.");
     assert!(read(&mut page, "/").contains(&finding));
     assert_eq!(shop.types("doctor --json").said().matches(&finding).count(), 1);
+}
+
+#[test]
+fn a_new_market_that_she_has_added_herself_takes_one_tap() {
+    let world = World::new(Engine::Sled);
+    let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");
+    let (_market, url) = market_of(&world, &shop);
+    until("she knows of it", 60, || ana.does("peers show shop")["other_markets"][0] == url);
+    shop.stop();
+    let mut page = enter(&ana);
+    until("Today offers it", 60, || read(&mut page, "/").contains(&url));
+
+    ana.does(&format!("market add {url} --yes"));
+    page.submit("/settings/markets", "/companies/shop/markets", &format!("market={url}"));
+
+    let followed = ana.does("peers show shop");
+    assert!(followed["markets"][0] == url && followed["offered_markets"].is_null(), "{followed}");
+}
+
+#[test]
+fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, shop) = lent(&world, world.home("ana", "person"), "");
+    let copy = ana.home.with_extension("older");
+    ana.stop();
+    assert!(Command::new("cp").arg("-a").arg(&ana.home).arg(&copy).status().unwrap().success());
+    ana.start();
+    ana.does("set contact/me/city=Nice");
+    shop.awaits("contact/me/city", "ana", "Nice");
+
+    ana.stop();
+    fs::remove_dir_all(&ana.home).unwrap();
+    fs::rename(&copy, &ana.home).unwrap();
+    ana.start();
+    until("she learns that it is older", 60, || ana.does("peers show shop")["knows_newer"] == true);
+    assert!(ana.types("doctor").said().contains("Your history is intact"));
+
+    let mut page = enter(&ana);
+    assert!(read(&mut page, "/companies/shop").contains("Take back everything"));
+    ana.does("take-back shop --yes");
+    until("the shop has heard", 60, || ana.does("peers show shop")["all_taken_back"].is_string());
+    let shown = read(&mut page, "/companies/shop");
+    assert!(shown.contains("you took everything back") && !shown.contains("Take back everything"), "{shown}");
 }

@@ -40,6 +40,7 @@ pub fn explained(failure: Failure, scanned: &Scanned, platform: Platform) -> Fai
         return failure;
     }
     match invitation_markets(scanned, platform).join(", ") {
+        markets if is_code && !markets.is_empty() => NodeRefusal::CodeSilentAtMarkets { markets }.into(),
         markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
         _ if any_is_open_to_all(&scanned.addresses()) => failure,
         _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),

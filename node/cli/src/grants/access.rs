@@ -42,6 +42,10 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
             say(msg!("no-access", thing = name_thing(path)))?;
         }
         for peer in &peers {
+            if let Some(day) = peer.all_taken_back {
+                say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
+                continue;
+            }
             let id = if peer.knows_newer { "doubt-we-are-older" } else { "loans-unlisted" };
             say_with_try(msg!(id, peer = &peer.peer))?;
         }

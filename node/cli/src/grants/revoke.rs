@@ -70,7 +70,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     say_revoked(&answer)?;
     if is_partial && let Some(told) = answer.told.first() {
         // A locked home may refuse to show the peer.
-        if session.call(ShowPeer::new(&told.peer)).await.is_ok_and(|peer| peer.may_hold_unlisted) {
+        if session.call(ShowPeer::new(&told.peer)).await.is_ok_and(|peer| peer.needs_taking_back_all()) {
             say_with_try(msg!("loans-unlisted", peer = &told.peer))?;
         }
     }

@@ -121,13 +121,26 @@ pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJso
 
     let things = if untold.everything { translate("revoke-anything") } else { name_things(&untold.selectors) };
     say_with_try(msg!(
-        "peer-untold",
+        progress.untold_id(),
         peer,
         things,
         status = translate(status),
         reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
         until = local_time(&untold.readable_until)
     ))
+}
+
+/// Prints the doubts about a peer. Taking everything back is not advised once the peer has heard of that.
+pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
+    let Some(day) = view.all_taken_back else { return doubts::show(name, &view.doubts) };
+    for doubt in &view.doubts {
+        if doubt.id == "doubt-we-are-older" {
+            say_with_try(msg!("older-copy", peer = name))?;
+        } else {
+            say_with_try(doubts::message(name, doubt))?;
+        }
+    }
+    say(msg!("loans-all-taken-back", peer = name, day))
 }
 
 /// Prints that a company may have lost the relationship, what that means, and what to do about it.

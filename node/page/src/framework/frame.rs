@@ -196,6 +196,7 @@ impl PageContext {
                 let code = error.code.known().unwrap_or(Code::Failed);
                 let id = match code {
                     _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
+                    _ if error.id == "older-copy" => "page-trouble-refused",
                     Code::NotFound => "page-trouble-gone",
                     Code::Unreachable => "page-trouble-away",
                     Code::Damaged | Code::Forked => "page-trouble-damaged",

@@ -181,7 +181,9 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     let is_use = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-kept");
     let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
     let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
-    let things = if is_held {
+    let things = if selectors.is_empty() {
+        say("log-unlisted")
+    } else if is_held {
         mention(&selectors)
     } else if id == "page-happened-took-back" {
         list_things(&selectors, |thing| {

@@ -6,6 +6,7 @@ use allod_api::{CopyAccess, ListUntold, PeerJson, ShowPeer, UntoldJson, UntoldPe
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
+use allod_protocol::step::command::Hindrance;
 use maud::{Markup, html};
 
 use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time};
@@ -26,6 +27,9 @@ fn title(peer: &str, untold: &UntoldJson) -> Markup {
     } else {
         mention(selectors)
     };
+    if Progress::of_untold(untold).may_go_to_copy() {
+        return say(msg!("page-untold-title-copy", peer, things));
+    }
     say(msg!("page-untold-title", peer, things))
 }
 
@@ -59,12 +63,22 @@ pub fn short(peer: &PeerJson) -> Option<Markup> {
 /// Renders the note for a company's page, if a revocation has not reached it.
 pub fn note(peer: &PeerJson) -> Option<Markup> {
     let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
+    let progress = Progress::of_untold(untold).with(peer);
+    let is_wait = progress.may_go_to_copy() || progress.because == Some(Hindrance::Paused);
+    let advice = if is_wait {
+        say_about("page-untold-do-wait", name)
+    } else if progress.because == Some(Hindrance::Market) {
+        say_about("page-untold-do-market", name)
+    } else {
+        say_about("page-untold-do", name)
+    };
+
     Some(html! {
         div.note #untold {
             (bold_line(title(name, untold)))
             p { (line(peer, untold)) }
-            p { (say_about("page-untold-do", name)) }
-            (link_line(moved_path(name), say_about("page-relocated-link", name)))
+            p { (advice) }
+            @if !is_wait { (link_line(moved_path(name), say_about("page-relocated-link", name))) }
         }
     })
 }

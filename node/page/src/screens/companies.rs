@@ -216,6 +216,12 @@ async fn one(context: PageContext, name: String) -> PageResult {
                 (values_list(&name, &values, &totals))
                 (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
             }
+        } @else if peer.all_taken_back.is_some() {
+            // The other copy may be a thief's, and can lend again.
+            p.soft {
+                (msg!("loans-all-taken-back", peer = &peer.peer, day = locale().day(&peer.all_taken_back))) " "
+                (link_to(take_back_path(&name, &[]), "page-take-back-since"))
+            }
         } @else if peer.may_hold_unlisted {
             (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
         }

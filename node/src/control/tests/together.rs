@@ -1,10 +1,9 @@
 //! Tests of two nodes with the real engine, driven only through their control sockets.
 
-use std::time::Duration;
+use std::{sync::Arc, time::Duration};
 
 use allod_daemon::engine;
 use allod_formats::time_text::{known_time, now, parse_rfc3339};
-use allod_home::passphrase::PassphraseSources;
 use allod_platform::signals::Farewell;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
@@ -22,19 +21,8 @@ struct Running {
 }
 
 async fn started(home: &TestHome) -> Daemon {
-    let parts = Parts {
-        page: None,
-        fence: None,
-        home: home.dir(),
-        listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
-        announce: Vec::new(),
-        gateway: Default::default(),
-        passphrase: PassphraseSources { file: None, prompt: None },
-        locked: false,
-        standby: false,
-        waits: None,
-        make_opener: Box::new(engine::make_opener),
-    };
+    // `parts` also lets this test's program serve as the reader that `doctor` starts.
+    let parts = Parts { make_opener: Box::new(engine::make_opener), ..home.parts(&Arc::default(), None) };
     Daemon::start(parts).await.unwrap()
 }
 

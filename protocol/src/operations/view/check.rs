@@ -12,7 +12,7 @@ use crate::{
     record,
     sharing::grant::hex,
     step::{
-        command::VerifiedView,
+        command::{PeerState, VerifiedView},
         table::{EntryPart, Key},
         task::Task,
         tx::{StepResult, Tx},
@@ -64,11 +64,13 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
             }
             view.heads.push((log.long(), next - 1, hex(&last)));
         }
-        if matches!(relationship.frozen, Some(Freeze::Forked | Freeze::WeAreOlder)) {
-            view.gaps.push((
-                if relationship.frozen == Some(Freeze::WeAreOlder) { "older-copy" } else { "verify-fork" },
-                place(their.log, their.next - 1),
-            ));
+        match relationship.frozen {
+            Some(Freeze::Forked) => view.gaps.push(("verify-fork", place(their.log, their.next - 1))),
+            // Once the relationship has ended, there is nothing left to do about it.
+            Some(Freeze::WeAreOlder) if relationship.state != PeerState::Closed => {
+                view.gaps.push((VerifiedView::OLDER_COPY, place(their.log, their.next - 1)));
+            }
+            _ => {}
         }
     }
     view.ok = view.gaps.is_empty();

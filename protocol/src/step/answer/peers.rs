@@ -296,6 +296,10 @@ pub struct PeerView {
     pub knows_newer: bool,
     /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
     pub may_hold_unlisted: bool,
+    /// With `may_hold_unlisted`: when everything was taken back, if the peer has signed that it has heard of that.
+    pub all_taken_back: Option<Timestamp>,
+    /// The market that has lost our box for this peer, which lends to us and has not been heard since.
+    pub lost_box_at: Option<MarketUrl>,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
@@ -335,6 +339,10 @@ pub struct Untold {
     pub delivery: Delivery,
     /// Whether no market took their last post.
     pub is_market_failing: bool,
+    /// Whether the peer is paused after a restore, so that its answer does not count yet.
+    pub is_paused: bool,
+    /// Whether the peer takes the log of another copy of this home, which may get the answer in our place.
+    pub is_superseded: bool,
     /// Whether all was taken back, and the peer may hold more than `selectors` from another copy of this home.
     pub is_everything: bool,
 }

@@ -187,7 +187,9 @@ fn her_new_device_takes_back_everything_while_the_stolen_one_is_connected() {
     let device = restored_as(&mut world, "new device", NodeKind::Person, hers);
     assert_eq!(world.peer(device, shop).doubts[0].id, "doubt-we-are-connected");
 
+    assert_eq!(world.peer(device, shop).all_taken_back, None);
     assert_eq!(take_back_everything(&mut world, device), Delivery::Delivered);
+    assert!(world.peer(device, shop).all_taken_back.is_some());
     world.run_for(A_WHILE);
     assert_eq!([CITY, PHONE].map(|path| world.refused(shop, alice, path)), [Code::Revoked; 2]);
     assert_eq!(status(&mut world, device, &known), Delivery::Confirmed);
@@ -308,11 +310,13 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(Vec::from_iter(lost(&mut world).into_iter().map(|view| view.peer)), ["alice"]);
+    assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
 
     world.start(alice);
     world.run_for(A_WHILE);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(lost(&mut world), []);
+    assert_eq!(world.peer(shop, alice).lost_box_at, None);
 }
 
 #[test]
