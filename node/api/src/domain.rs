@@ -45,7 +45,7 @@ json_structs! {
     pub struct RestoreCheckJson from check: RestoreCheckView {
         /// The one that the company had proven before the restore.
         domain: String,
-        /// When it confirmed the restore. It is null while the pause lasts.
+        /// When it confirmed the restore. It is null while the pause lasts, or a further restore waits.
         confirmed: Option<Time>,
     }
 }

@@ -295,6 +295,8 @@ json_structs! {
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
         downloaded?: bool,
+        /// Another copy of this home may have sent the peer what this one has not. Absent otherwise.
+        may_hold_unlisted?: bool,
         /// Those who were allowed to get any of it. Taking back does not reach them.
         recipients?: Vec<RecipientJson>,
     }

@@ -9,7 +9,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson,
+    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson,
     RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
 };
 
@@ -171,6 +171,15 @@ impl PeerJson {
     #[must_use]
     pub fn is_paused(&self) -> bool {
         self.doubts.iter().any(|doubt| doubt.id == DoubtJson::PAUSED)
+    }
+
+    /// The check of its domain, unless that would seem to vouch for a restore that the domain has not confirmed.
+    #[must_use]
+    pub fn domain_to_show(&self) -> Option<&DomainJson> {
+        let domain = self.domain.as_ref()?;
+        let is_restore_unconfirmed = self.restore_check.as_ref().is_some_and(|check| check.confirmed.is_none());
+        let is_warning = matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone));
+        if is_restore_unconfirmed && !is_warning { None } else { Some(domain) }
     }
 
     /// Whether it may hold loans that are not listed here, and has not heard that everything was taken back.

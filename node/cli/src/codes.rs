@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes};
+use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes, ShowDomain};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -104,7 +104,11 @@ async fn replace(session: &Session, consent: &Consent) -> Done {
         let Some(old) = &code.replaces else { continue };
         say(msg!("code-replaces", new = short_form(&code.id), old = short_form(old)))?;
     }
-    say(if codes.is_empty() { "code-replaced-none" } else { "code-replaced" })
+    say(if codes.is_empty() { "code-replaced-none" } else { "code-replaced" })?;
+
+    // The published file names the counter's boxes, which have changed.
+    let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else { return Ok(()) };
+    say(msg!("code-replaced-publish", site = &own.domain))
 }
 
 /// The code whose id begins like this, or else the only one.

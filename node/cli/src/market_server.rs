@@ -1,4 +1,4 @@
-//! The commands `market serve`, `ban`, `link` and `unlink`.
+//! The commands `market serve`, `ban`, `link`, `unlink`, `restored` and `moved`.
 
 use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
@@ -52,6 +52,8 @@ pub enum OperatorCommand {
     Unlink {
         url: String,
     },
+    Restored,
+    Moved,
 }
 
 #[derive(Args)]
@@ -100,7 +102,25 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
             }
             list_links(session, &operator).await
         }
+        OperatorCommand::Restored => {
+            let boxes = open()?.restored().map_err(explained)?;
+            json_or_say(&RestoredJson { boxes }, "market-server-restored")
+        }
+        OperatorCommand::Moved => {
+            open()?.moved().map_err(explained)?;
+            json_or_say(&MovedJson { moved: true }, "market-server-moved")
+        }
     }
+}
+
+#[derive(Serialize)]
+struct RestoredJson {
+    boxes: u64,
+}
+
+#[derive(Serialize)]
+struct MovedJson {
+    moved: bool,
 }
 
 fn config(session: &Session, args: Serve) -> Done<Config> {

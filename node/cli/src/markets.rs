@@ -122,9 +122,12 @@ async fn remove(session: &Session, market: &str) -> Done {
     let still_read = markets::still_read(&after, market);
     let cut_off = markets::cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
-    for (id, names) in
-        [("markets-still-read", still_read), ("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)]
-    {
+    for (id, names) in [
+        ("markets-still-read", still_read),
+        ("markets-unheard", markets::unheard(&after, market)),
+        ("markets-cut-off", cut_off),
+        ("markets-cut-off-lent", holders),
+    ] {
         if !names.is_empty() {
             say(msg!(id, peers = some_of(&names)))?;
         }

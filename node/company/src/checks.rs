@@ -17,7 +17,7 @@ use allod_core::{computer::tls::Certificate, doctor::Check};
 use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
-    sharing::lost_boxes::{LostBoxView, LostBoxes},
+    sharing::lost_boxes::{LostBoxView, LostBoxes, RemovedMarkets},
     step::command,
 };
 
@@ -57,6 +57,7 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
         }
     }
 
+    give_up_silent_markets(api).await?;
     checks.extend(lost_boxes(&api.output(LostBoxes { after: None, limit: NAMED_MAX + 1 }).await?));
 
     if let [(only, _)] = markets.as_slice() {
@@ -74,6 +75,16 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
     checks.extend(daily_backups::routes::examine(api).await);
     checks.extend(api.kept::<GatewayCertificate>().0.get().and_then(|in_use| certificate(in_use)));
     Ok(checks)
+}
+
+/// A market may end after its removal, and the other shards did not see it fail when it was removed.
+async fn give_up_silent_markets(api: &Api) -> Reply<()> {
+    for market in api.output(RemovedMarkets).await? {
+        if api.markets().is_silent(&market, LAST_CALL_COUNTS_FOR) {
+            ours::give_up(api, &market).await?;
+        }
+    }
+    Ok(())
 }
 
 fn lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
@@ -111,6 +122,8 @@ async fn list_checks(api: Api, others: Others, _: ListChecks) -> Reply<Items<Che
 }
 
 async fn list_lost_boxes(api: Api, others: Others, _: ListLostBoxes) -> Reply<Items<LostBoxJson>> {
+    give_up_silent_markets(&api).await?;
+
     let mut all = Vec::new();
     let mut after = None;
     loop {

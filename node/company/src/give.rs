@@ -8,14 +8,19 @@ use allod_app::{
         input::{field_path, read_purpose, record_path},
     },
 };
-use allod_core::failure::NodeRefusal;
+use allod_core::{failure::NodeRefusal, finance::row::compact};
 use allod_formats::{
     invoice::{Invoice, InvoiceError},
     json,
 };
 use allod_messages::Lang;
 use allod_protocol::{
-    model::{path::Path, refusal::Refusal, schema::Schema, value::Type},
+    model::{
+        path::{Path, RecordPath},
+        refusal::Refusal,
+        schema::Schema,
+        value::Type,
+    },
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use axum::http::HeaderMap;
@@ -36,18 +41,24 @@ async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
 pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice.fields().map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
     // A file can show any bank account, even as a picture, and a correction or a credit note can cancel a debt.
-    let is_credit = fields.iter().any(|(name, value)| *name == "total" && value.to_string().starts_with('-'));
+    let is_credit =
+        fields.iter().any(|(name, value)| matches!(*name, "total" | "payable") && value.to_string().starts_with('-'));
     if invoice.original.is_some() || invoice.preceding_invoice.is_some() || is_credit {
         api.run(allod_protocol::sharing::staff::SendRestrictedInvoice).await?;
     }
     let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
     let turn = api.kept::<Numbering>();
-    let _turn =
-        turn.0[allod_app::server::rows::fingerprint(invoice.id().as_bytes()) as usize % turn.0.len()].lock().await;
+    let number = compact(record.id.as_str());
+    let _turn = turn.0[allod_app::server::rows::fingerprint(number.as_bytes()) as usize % turn.0.len()].lock().await;
     let known = match api.output(command::Get::new(vec![Path::Record(record.clone())], None)).await {
         Err(failure) if failure.id == "no-record" => Vec::new(),
         known => known?,
     };
+    // This lists all invoices, which is too slow for a program that sends thousands.
+    if known.is_empty() && api.login().is_some() && has_similar_number(api, &record).await? {
+        return Err(NodeRefusal::InvoiceExists { number: invoice.number.clone() }.into());
+    }
+
     let mut items = Vec::new();
     let is_other = !known.is_empty() && known.len() != fields.len();
     for (name, value) in fields {
@@ -58,6 +69,17 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         items.push(SetItem { path: field_path(&path)?, explicit: None, schema: None, input: Input::Typed(value) });
     }
     Ok(api.run(command::Give { peer, items, purpose: read_purpose(PURPOSE)? }).await?.1)
+}
+
+/// Whether an invoice has a number that a customer's payments and credit notes can't tell from this record's.
+async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
+    if compact(record.id.as_str()).is_empty() {
+        return Ok(false);
+    }
+
+    let own = compact(&record.to_string());
+    let list = |page| command::List { kind: Some(record.kind.clone()), record: None, from: None, page };
+    Ok(api.list_all(list).await?.iter().any(|other| compact(&other.id) == own))
 }
 
 /// Keeps two calls with one number from both finding it free. Calls wait for customers, so there are several locks.

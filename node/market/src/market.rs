@@ -61,7 +61,9 @@ impl Market {
         ledger.scale(config.scale);
         // A transaction measures the size, which the metrics show before the first post too.
         ledger.begin()?;
+        ledger.detect_restore()?;
         ledger.commit()?;
+        ledger.remove_stop_marks();
         let gossip = config.gossip.as_ref().map(|address| Gossip::listen(address, &config, &mut ledger)).transpose()?;
         let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
         let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;

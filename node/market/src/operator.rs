@@ -75,6 +75,16 @@ impl Operator {
         self.change(|ledger| ledger.lift(ban))
     }
 
+    /// Tells the owners of all boxes that messages may be lost. Returns the number of those boxes.
+    pub fn restored(&mut self) -> Result<u64, MarketError> {
+        self.change(Ledger::note_restore)
+    }
+
+    /// States that this copy of the database lacks nothing, so that the next start does not take it for a restore.
+    pub fn moved(&mut self) -> Result<(), MarketError> {
+        self.change(Ledger::adopt_file)
+    }
+
     /// All bans, in their written forms.
     pub fn bans(&self) -> Result<Vec<String>, MarketError> {
         Ok(self.0.bans()?)

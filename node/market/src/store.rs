@@ -11,6 +11,7 @@ mod frames;
 mod ledger;
 mod links;
 mod origins;
+mod restores;
 mod sellers;
 mod slots;
 #[cfg(test)]
@@ -132,6 +133,10 @@ fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>, is_failing: &Atomic
         if !changes.is_empty() {
             commit(&mut ledger, changes, &mut troubles, is_failing);
         }
+    }
+
+    if !goes_on && let Err(error) = ledger.leave_stop_mark() {
+        tracing::warn!(%error, "the market's stop can't be marked in its folder");
     }
 }
 

@@ -6,6 +6,7 @@ mod boxes;
 mod crowds;
 mod linked;
 pub(crate) mod posts;
+mod restores;
 mod vectors;
 
 use std::{

@@ -118,13 +118,17 @@ grant-state-stopped = stopped
 mode-give = to keep, with later changes
 revoke-ask = Take all of this back from { $peer }?
 revoke-done = { $peer } no longer gets { $things }.
-revoke-done-undelivered = { $peer } won’t get { $things }. Nothing had been sent yet.
+revoke-done-undelivered = { $peer } won’t get { $things }. This device hadn’t sent it yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
     .try = allod take-back { $grant }
 revoke-heard = { told-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { told-keep-open } { $peer } will be told as soon as they can be reached.
 revoke-kept = { told-word-kept }. A market can lose a message, so open Allod and look again until { $peer } has confirmed.
+revoke-kept-failing = { told-word-kept }, but { $market_count ->
+    [1] { $market }
+   *[other] the market
+ } isn’t working now. { $peer } may not get it from there.
 revoke-kept-copy = { told-word-kept }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
 revoke-doubted = { told-keep-open } { $peer } says it restored a backup, so its answer only counts after the pause.
 revoke-readable = { $peer } can read its copy until { $until } at the latest.

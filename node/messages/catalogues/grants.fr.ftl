@@ -118,13 +118,17 @@ grant-state-stopped = arrêté
 mode-give = pour de bon, avec les changements à venir
 revoke-ask = Reprendre tout ceci à { $peer } ?
 revoke-done = { $peer } ne reçoit plus { $things }.
-revoke-done-undelivered = { $peer } ne reçoit pas { $things } : rien n’était encore parti.
+revoke-done-undelivered = { $peer } ne reçoit pas { $things } : cet appareil n’avait encore rien envoyé.
 revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
     .try = allod take-back { $grant }
 revoke-heard = { told-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
 revoke-purge-confirmed = { told-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { told-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
 revoke-kept = { told-word-kept }. Un marché peut perdre un message : rouvrez Allod et vérifiez, jusqu’à ce que ce soit confirmé par { $peer }.
+revoke-kept-failing = { told-word-kept }, mais { $market_count ->
+    [1] { $market }
+   *[other] le marché
+ } ne fonctionne plus. { $peer } risque de ne pas le recevoir par là.
 revoke-kept-copy = { told-word-kept }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
 revoke-doubted = { told-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’après la pause.
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.

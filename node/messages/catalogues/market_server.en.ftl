@@ -47,6 +47,8 @@ market-server-banned = { $name } is banned from this market. { $count ->
  }
 market-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted or passed on again.
 market-server-no-bans = Nothing is banned here.
+market-server-restored = Companies that use this market will be told that it may have lost their customers’ messages.
+market-server-moved = The market will treat this folder as complete, and won’t report lost messages when it starts.
 market-server-no-links = This market isn’t linked to any others.
 market-server-link = { $state ->
     [linked] { $name } is linked. The two markets share their boards.
@@ -76,3 +78,5 @@ help-market-link = Shares your market’s boards with another market, once its o
 help-market-link-url = The other market’s address; leave out to list the links
 help-market-unlink = Stops sharing boards with another market
 help-market-unlink-url = An address listed by allod market link
+help-market-restored = After you restore an older copy of your market: tells its users that messages may be lost
+help-market-moved = After you move your stopped market, and before you start it: confirms that nothing was lost

@@ -47,6 +47,8 @@ market-server-banned = Ce marché exclut désormais { $name }. { $count ->
  }
 market-server-lifted = L’exclusion visant { $name } est levée. Ce qui a été retiré reviendra une fois déposé ou transmis de nouveau.
 market-server-no-bans = Rien n’est exclu ici.
+market-server-restored = Les entreprises qui utilisent ce marché sauront qu’il a pu perdre des messages de leurs clients.
+market-server-moved = Le marché considérera ce dossier comme complet, et ne signalera aucune perte à son démarrage.
 market-server-no-links = Ce marché n’est relié à aucun autre.
 market-server-link = { $state ->
     [linked] { $name } est relié. Les deux marchés partagent leurs tableaux.
@@ -76,3 +78,5 @@ help-market-link = Partage les tableaux de votre marché avec un autre, dès que
 help-market-link-url = L’adresse de l’autre marché ; sans elle, liste les liens
 help-market-unlink = Cesse de partager les tableaux avec un autre marché
 help-market-unlink-url = Une adresse que montre allod market link
+help-market-restored = Après la restauration d’une ancienne copie de votre marché : signale que des messages ont pu se perdre
+help-market-moved = Après le déplacement de votre marché arrêté, avant de le relancer : confirme que rien n’est perdu

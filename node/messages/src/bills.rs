@@ -140,6 +140,7 @@ impl<'w> Worded<'w> {
             BillState::Paid if is_credited && self.payments.is_empty() && !self.marked_paid => "documents-cancelled",
             BillState::Paid if self.is_settled() => "documents-paid-on",
             BillState::Paid if self.marked_paid => "documents-paid-marked",
+            BillState::Paid if self.payable.is_none() => "documents-settled",
             BillState::Paid => "documents-paid-itself",
             BillState::Due if self.direct_debit => "documents-debited",
             BillState::Due if self.is_late() => "documents-was-due",

@@ -134,6 +134,7 @@ impl Progress {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
             _ if self.may_go_to_copy() => "revoke-kept-copy",
+            (Delivery::Kept, Some(Hindrance::Market)) => "revoke-kept-failing",
             (Delivery::Kept, _) => "revoke-kept",
             (Delivery::Queued, Some(Hindrance::Paused)) => "revoke-doubted",
             (Delivery::Queued, Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised)) => self.id(),
@@ -198,6 +199,13 @@ mod tests {
         let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
         let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
         assert!(said.contains("https://one.example, which isn’t working"), "{said}");
+    }
+
+    #[test]
+    fn a_market_that_fails_while_a_revocation_waits_there_is_named() {
+        let progress = Progress { delivery: Delivery::Kept, because: Some(Hindrance::Market) };
+        let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
+        assert!(said.contains("but https://one.example isn’t working now"), "{said}");
     }
 
     #[test]

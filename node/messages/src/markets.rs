@@ -23,15 +23,21 @@ pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
 
 /// The names of the peers with whom we shared only this market `before` it was removed, and share none `after`.
 pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
-    let still_read = BTreeSet::from_iter(still_read(after, market));
+    let staying = BTreeSet::from_iter(still_read(after, market).into_iter().chain(unheard(after, market)));
     let alone = before.iter().filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
-    alone.map(|peer| peer.peer.clone()).filter(|name| !still_read.contains(name)).collect()
+    alone.map(|peer| peer.peer.clone()).filter(|name| !staying.contains(name)).collect()
 }
 
-/// The names of the peers whose box at a removed market stays, because their loans run.
+/// The names of the peers whose box at a removed market stays, because their loans run. It leaves out the [`unheard`].
 pub fn still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
     let there = peers.iter().filter(|peer| peer.markets.iter().any(|shared| shared == market));
-    there.map(|peer| peer.peer.clone()).collect()
+    there.filter(|peer| peer.lost_box_at.as_deref() != Some(market)).map(|peer| peer.peer.clone()).collect()
+}
+
+/// The names of the peers whose revocation may have been lost at this market.
+pub fn unheard(peers: &[PeerJson], market: &str) -> Vec<String> {
+    let lost = peers.iter().filter(|peer| peer.lost_box_at.as_deref() == Some(market));
+    lost.map(|peer| peer.peer.clone()).collect()
 }
 
 /// The counter codes that name this market and no other of ours.

@@ -15,7 +15,7 @@ pub fn routes() -> Routes {
 /// Renders what a peer calls itself, and what was checked. Every screen with a decision about that peer must show it.
 pub fn identity(peer: &PeerJson) -> Markup {
     let name = unadorned(&peer.calls_itself);
-    match peer.domain.as_ref().and_then(sentence) {
+    match peer.domain_to_show().and_then(sentence) {
         Some(checked) => html! { (msg!("page-domain-name", name = &name)) " " (checked) },
         None => say(msg!("page-calls-itself", name = &name)),
     }

@@ -207,11 +207,13 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 
     let after = context.items(ListPeers::new()).await?;
     let still_read = markets::still_read(&after, market);
+    let unheard = markets::unheard(&after, market);
     let cut_off = markets::cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     let said = html! {
         (msg!("markets-removed", market))
         @if !still_read.is_empty() { " " (msg!("markets-still-read", peers = some_of(&still_read))) }
+        @if !unheard.is_empty() { " " (late(msg!("markets-unheard", peers = some_of(&unheard)))) }
         @if !cut_off.is_empty() { " " (msg!("markets-cut-off", peers = some_of(&cut_off))) }
         @if !holders.is_empty() { " " (late(msg!("markets-cut-off-lent", peers = some_of(&holders)))) }
         @for code in markets::codes_only_at(&codes, market) {

@@ -44,7 +44,9 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
         @for doubt in &peer.doubts {
             div.note {
                 p { (sentence(name, doubt)) }
-                @if let Some(check) = peer.restore_check.as_ref().filter(|_| doubt.id == DoubtJson::PAUSED) {
+                @if let Some(check) = &peer.restore_check
+                    && [DoubtJson::PAUSED, DoubtJson::BACKUP_WAITS].contains(&doubt.id.as_str())
+                {
                     (paragraph(msg!("domain-restore-awaited", site = check.site())))
                 }
                 @match doubt.id.as_str() {

@@ -122,6 +122,12 @@ pub fn being_written<'p>(files: impl IntoIterator<Item = &'p Path>) -> HashSet<P
     files.into_iter().filter(|file| is_written(file)).map(Path::to_owned).collect()
 }
 
+/// The number by which the file system tells a file from its copies. Windows shows none here.
+#[must_use]
+pub fn inode(metadata: &std::fs::Metadata) -> Option<u64> {
+    system::inode(metadata)
+}
+
 #[cfg(test)]
 mod tests {
     use std::process::Stdio;

@@ -231,7 +231,7 @@ impl Live {
             return Ok(());
         }
         if is_fresh {
-            heard_from(tx, &mut relationship)?;
+            heard_from(tx, &mut relationship, at)?;
         }
         if next > before.1 {
             wishes::heard_from(tx, id)?;

@@ -7,6 +7,7 @@ use crate::{
     model::{
         id::{AskId, Link, RelationshipId},
         refusal::Refusal,
+        time::Timestamp,
     },
     operations::restore,
     peer::{
@@ -86,7 +87,8 @@ impl Live {
         was_live: bool,
     ) -> StepResult<()> {
         let id = relationship.id;
-        heard_from(tx, &mut relationship)?;
+        let written_at = tx.wall();
+        heard_from(tx, &mut relationship, written_at)?;
         if Arrival::is_chosen_seller(tx, &relationship)? {
             self.confirm_here(tx, Relationship::load(tx, id)?)?;
         }
@@ -391,9 +393,9 @@ impl Live {
 }
 
 /// Does what waits until a peer is known to be there.
-pub(super) fn heard_from(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
+pub(super) fn heard_from(tx: &mut Tx<'_>, relationship: &mut Relationship, written_at: Timestamp) -> StepResult<()> {
     if !relationship.is_doubted() {
-        relationship.forget_lost_box(tx)?;
+        relationship.forget_lost_box(tx, written_at)?;
     }
 
     if relationship.live_seed.is_none() && relationship.state != PeerState::Pending {

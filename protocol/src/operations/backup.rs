@@ -52,7 +52,7 @@ pub fn export<'row>(
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
-        Table::PairingBoxes => key == Key::pairing_boxes(entrances::COUNTER).as_bytes(),
+        Table::PairingBoxes => entrances::COUNTERS.iter().any(|id| key == Key::pairing_boxes(*id).as_bytes()),
         Table::Domains => Key::bucket_of(key) != Some(UNSENT_PROOFS),
         Table::Records
         | Table::Versions

@@ -49,6 +49,8 @@ pub struct Pruned {
     pub rows: Batch,
     /// The names of the peers of whom more than unaccepted gifts was left out.
     pub peers: BTreeSet<String>,
+    /// The size of the whole home, all of which was read.
+    pub read_bytes: usize,
 }
 
 /// What can be left out of one relationship.
@@ -76,9 +78,9 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
 
     let mut writes =
         trial(tx, home, |tx| given.values().flatten().try_for_each(|record| gifts::drop_unaccepted(tx, record)))?;
-    let mut size_bytes = 0;
-    visit(home, &[], |key, value| size_bytes += row_bytes(&key, &value))?;
-    size_bytes = size_bytes.saturating_add_signed(growth_bytes(home, &writes)?);
+    let mut read_bytes = 0;
+    visit(home, &[], |key, value| read_bytes += row_bytes(&key, &value))?;
+    let mut size_bytes = read_bytes.saturating_add_signed(growth_bytes(home, &writes)?);
 
     let mut parts = Vec::new();
     if size_bytes > max_bytes {
@@ -108,7 +110,7 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     if size_bytes > max_bytes {
         return Ok(None);
     }
-    Ok(Some(Pruned { rows: rows_after(home, &writes)?, peers: shortened }))
+    Ok(Some(Pruned { rows: rows_after(home, &writes)?, peers: shortened, read_bytes }))
 }
 
 impl Part {

@@ -205,6 +205,8 @@ struct Checks {
     /// The peer was not reached, and the file is to be read for its addresses.
     is_sought: bool,
     shards: Shards,
+    /// The domain has named a new key in place of a proven one, as a company does whose backup was stolen.
+    has_replaced_key: bool,
 }
 
 impl Coded for Checks {}
@@ -242,6 +244,11 @@ fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
 pub(crate) fn proven(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<String>> {
     let Some(claim) = claim_of(tx, peer) else { return Ok(None) };
     Ok(Checks::of(tx, peer.id)?.proven.map(|(proven, _)| proven.domain).filter(|domain| *domain == claim.domain))
+}
+
+/// Whether the peer's domain has ever named a new key in place of a proven one.
+pub(crate) fn has_replaced_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(Checks::of(tx, peer)?.has_replaced_key)
 }
 
 /// Plans a check if the peer's profile holds a claim that has not had one.
@@ -417,6 +424,7 @@ impl Task for Checked {
             found = Found::NotNamed;
         }
         if found == Found::Named {
+            checks.has_replaced_key |= checks.is_new_key(&claim);
             let former = checks.proven.replace((claim.clone(), now));
             if former.is_some_and(|(former, _)| former.domain != claim.domain) {
                 checks.moved = Some(now);

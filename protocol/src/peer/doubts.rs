@@ -37,10 +37,15 @@ pub(crate) struct WaitingOffer {
 }
 
 impl Doubts {
+    /// The offer that our person has yet to approve, unless it has not been repeated for a long time.
+    pub(crate) fn offer_awaiting_approval(&self, now: Timestamp) -> Option<WaitingOffer> {
+        self.waiting.filter(|offer| !offer.is_accepted && now.since(offer.last_offered) < FORMER_KEYS_KEPT)
+    }
+
     /// The doubts to show, apart from a freeze.
     pub fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
         let is_recent = |at: &Timestamp| now.since(*at) < FORMER_KEYS_KEPT;
-        let waiting = self.waiting.filter(|offer| !offer.is_accepted && is_recent(&offer.last_offered));
+        let waiting = self.offer_awaiting_approval(now);
         let rival = if self.paused_until.is_some() { "doubt-rival-let-in" } else { "doubt-rival" };
         let all = [
             waiting.map(|offer| ("doubt-backup-waits", Some(offer.backup_at))),

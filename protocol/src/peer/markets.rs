@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        limits::MARKETS_MAX,
+        limits::{MARKETS_MAX, PEER_BOXES_MAX},
         market::{Area, Category, MarketAccess, MarketUrl, NamedBy},
         refusal::Refusal,
     },
@@ -47,11 +47,40 @@ impl Row {
         tx.get(&Key::meta("markets"))
     }
 
-    fn save(&self, tx: &mut Tx<'_>) {
+    fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let mut removed = Removed::load(tx)?;
+        removed.0.splice(..0, ours(tx)?.into_iter().map(|market| market.url));
+        removed.0.retain(|url| self.0.iter().all(|market| market.url != *url));
+        removed.0.truncate(PEER_BOXES_MAX);
+        removed.save(tx);
+
         tx.put(&Key::meta("markets"), self);
         tx.note(Note::MarketsChanged);
         tx.note(Note::ProfileChanged);
         SHARED.changed(tx, "");
+        Ok(())
+    }
+}
+
+/// The markets that were removed, and have not been found silent since. The latest is first.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Removed(pub(crate) Vec<MarketUrl>);
+
+impl Coded for Removed {}
+
+impl Removed {
+    const NAME: &str = "removed markets";
+
+    pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
+    }
+
+    pub(crate) fn save(&self, tx: &mut Tx<'_>) {
+        if self.0.is_empty() {
+            tx.delete(&Key::meta(Self::NAME));
+        } else {
+            tx.put(&Key::meta(Self::NAME), self);
+        }
     }
 }
 
@@ -62,7 +91,7 @@ pub(crate) const SHARED: Sort = Sort {
     ids: |tx| Ok(Row::stored(tx)?.map(|_| String::new()).into_iter().collect()),
     read: |tx, _| Ok(Row::stored(tx)?.map(|row| row.encode())),
     adopt: |tx, _, bytes| {
-        bytes.map(shared::decode::<Row>).transpose()?.unwrap_or_default().save(tx);
+        bytes.map(shared::decode::<Row>).transpose()?.unwrap_or_default().save(tx)?;
         Ok(())
     },
 };
@@ -107,7 +136,7 @@ impl Task for Markets {
                 markets.remove(index.ok_or(Refusal::NoSuchMarket { market: url.to_string() })?);
             }
         }
-        Row(markets.clone()).save(tx);
+        Row(markets.clone()).save(tx)?;
         Ok(markets)
     }
 }

@@ -98,10 +98,11 @@ impl Relationship {
         Ok(routes)
     }
 
-    /// All boxes that get our recalls.
+    /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes change when it
+    /// restores a backup, and this copy of our home may not have heard of that.
     pub(crate) fn recall_boxes(&self, tx: &Tx<'_>) -> StoreResult<Vec<(MarketAccess, BoxName)>> {
         let mut boxes: Vec<_> = self.boxes.shared().collect();
-        boxes.extend(self.lone_counter_routes(tx)?.into_iter().map(|route| (route.market, route.to)));
+        boxes.extend(self.counter_routes(tx)?.into_iter().map(|route| (route.market, route.to)));
         for former in &self.their_former_boxes {
             if tx.wall().since(former.replaced_at) < FORMER_BOXES_KEPT
                 && let Some(market) = self.boxes.access_to(&former.address.market)

@@ -1,8 +1,8 @@
 //! The key of one restore, by which a company's domain ends its customers' pauses early (`docs/PROTOCOL.md` §7.3).
 //!
 //! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no backup holds it, and a
-//! key that stays published vouches for no later log. Once a domain has confirmed one restore, the next is not even
-//! taken without the domain or our person, so that an old backup can't displace the company.
+//! key that stays published vouches for no later log. Once a domain has confirmed one restore or replaced its key, a
+//! restore is not even taken without the domain or our person, so that an old backup can't displace the company.
 //!
 //! The customer's engine keeps the domain that she had proven before. The daemon asks [`Due`] when to read its file,
 //! and reports with [`Looked`].
@@ -124,7 +124,7 @@ impl Task for Seen {
 }
 
 /// What may end the pause of a restored company's newest log.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 struct Awaited {
     /// The domain that it had proven before.
     domain: String,
@@ -184,7 +184,11 @@ pub(crate) fn holds_back(
     follows_another: bool,
     key: Option<[u8; 32]>,
 ) -> StoreResult<bool> {
-    let Some(mut row) = Awaited::of(tx, peer.id)?.filter(Awaited::has_ever_confirmed) else { return Ok(false) };
+    let mut row = Awaited::of(tx, peer.id)?.unwrap_or_default();
+    if !row.has_ever_confirmed() && !domain::has_replaced_key(tx, peer.id)? {
+        return Ok(false);
+    }
+
     let Some(domain) = domain_that_counts(tx, peer, follows_another)? else { return Ok(false) };
     let Some(key) = key else { return Ok(true) };
     if row.domain == domain && row.named.contains(&key) {
@@ -250,13 +254,13 @@ pub(crate) fn ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool
     Ok(Awaited::of(tx, peer)?.is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
 }
 
-/// The domain that can end a peer's pause, or that has lately ended it.
+/// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed one.
 pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreCheckView>> {
     let Some(Awaited { domain, confirmed, .. }) = Awaited::of(tx, peer.id)? else { return Ok(None) };
-    let is_paused = peer.doubts.paused_until.is_some();
-    let confirmed = confirmed.filter(|at| !is_paused && tx.wall().since(*at) < FORMER_KEYS_KEPT);
+    let is_awaited = peer.doubts.paused_until.is_some() || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
+    let confirmed = confirmed.filter(|at| !is_awaited && tx.wall().since(*at) < FORMER_KEYS_KEPT);
     let is_open = peer.may_be_told() && peer.state != PeerState::Closed;
-    Ok((is_open && (is_paused || confirmed.is_some())).then_some(RestoreCheckView { domain, confirmed }))
+    Ok((is_open && (is_awaited || confirmed.is_some())).then_some(RestoreCheckView { domain, confirmed }))
 }
 
 /// Drops the rows of a relationship that is erased.

@@ -53,7 +53,8 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
-    sweeps::spend(tx, relationship.id, &order.extras().get::<SpentSweeps>().unwrap_or_default().0)?;
+    let SpentSweeps(earlier_sweeps) = order.extras().get().unwrap_or_default();
+    sweeps::spend(tx, relationship.id, &earlier_sweeps)?;
     let named = recipients::heard(order.extras().get(), &body.selectors);
     let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&named);
     let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
@@ -83,6 +84,13 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
     grant_history::of_grant(tx, relationship, "granted", &grant, order.at());
+
+    if grant.mode != Mode::Give
+        && let Some(swept_at) = sweeps::overtaken_at(tx, relationship.id, order.at(), &earlier_sweeps)?
+    {
+        let places = grant.live_selectors();
+        end_selectors(tx, relationship, &mut grant, &places, swept_at)?;
+    }
     Ok(())
 }
 

@@ -9,7 +9,13 @@ use crate::{
         market::{BoxAddress, BoxSecret, MarketUrl},
         time::Timestamp,
     },
-    peer::{case::Case, postings::Postings, relationship::Relationship, watch_event},
+    peer::{
+        case::Case,
+        markets::Removed,
+        postings::Postings,
+        relationship::{PeerRef, Relationship},
+        watch_event,
+    },
     sharing::{grant::Grant, recalls::Recalls},
     step::{
         command::{Direction, Mode},
@@ -19,6 +25,9 @@ use crate::{
         tx::{Note, StepResult, Tx},
     },
 };
+
+/// How many relationships one step of [`GiveUpMarket`] looks at, so that others are served in between.
+const GIVEN_UP_AT_ONCE: usize = 100;
 
 impl Relationship {
     /// Whether the peer lends us anything that it could take back.
@@ -48,16 +57,24 @@ impl Relationship {
         Recalls::change(tx, self.id, Recalls::forget_post)?;
         tx.note(Note::Recall(self.id));
 
+        self.note_lost_box(tx, &address.market)
+    }
+
+    fn note_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
-            tx.put(&Key::lost_box(self.id), &LostBox { market: address.market.clone(), found_at: tx.wall() });
-            watch_event::of_case(tx, self, "box_lost", &address.market);
+            tx.put(&Key::lost_box(self.id), &LostBox { market: market.clone(), found_at: tx.wall() });
+            watch_event::of_case(tx, self, "box_lost", market);
         }
         Ok(())
     }
 
-    /// Notes that the peer has been heard, so that nothing of it is missing any more.
-    pub(crate) fn forget_lost_box(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        if self.boxes.is_needed && tx.has(&Key::lost_box(self.id))? {
+    /// Notes that the peer has been heard, so that nothing of it is missing any more. What it wrote before the loss was
+    /// found does not count: a restored market hands out posts that are older than the revocation that it lost.
+    pub(crate) fn forget_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
+        if self.boxes.is_needed
+            && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
+            && lost.found_at <= written_at
+        {
             tx.delete(&Key::lost_box(self.id));
         }
         Ok(())
@@ -88,6 +105,55 @@ pub struct LostBox {
 }
 
 impl Coded for LostBox {}
+
+/// Lists the markets that were removed and not given up. Boxes stay there while loans run, so their silence matters.
+#[derive(Debug)]
+pub struct RemovedMarkets;
+
+impl Task for RemovedMarkets {
+    type Output = Vec<MarketUrl>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<MarketUrl>> {
+        Ok(Removed::load(tx)?.0)
+    }
+}
+
+/// Counts the boxes at one of the [`RemovedMarkets`] as lost, because it does not answer. They are still read.
+///
+/// One step does a part. Its output is the `after` of the next step, or `None` when all is done.
+#[derive(Debug)]
+pub struct GiveUpMarket {
+    pub market: MarketUrl,
+    pub after: Option<RelationshipId>,
+}
+
+impl Task for GiveUpMarket {
+    type Output = Option<RelationshipId>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<RelationshipId>> {
+        let mut removed = Removed::load(tx)?;
+        if !removed.0.contains(&self.market) {
+            return Ok(None);
+        }
+
+        let after = self.after.map(Key::boxed);
+        let page = tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.as_ref(), GIVEN_UP_AT_ONCE)?;
+        for (_, PeerRef(id)) in &page {
+            if let Some(peer) = Relationship::find(tx, *id)?
+                && peer.boxes.access_to(&self.market).is_some()
+            {
+                peer.note_lost_box(tx, &self.market)?;
+            }
+        }
+
+        let next = page.get(GIVEN_UP_AT_ONCE - 1).map(|(_, PeerRef(id))| *id);
+        if next.is_none() {
+            removed.0.retain(|market| *market != self.market);
+            removed.save(tx);
+        }
+        Ok(next)
+    }
+}
 
 /// One peer of [`LostBoxes`].
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -314,6 +314,7 @@ pub(crate) fn apply(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> St
     if let Some(sweep) = recall.sweep
         && sweeps::spend(tx, peer.id, &[sweep])?
     {
+        sweeps::note_applied(tx, peer.id, sweep)?;
         let at = sweep.at.min(tx.wall());
         for mut grant in Grant::open_with(tx, peer.id)? {
             if grant.direction == Direction::Held && grant.mode != Mode::Give {

@@ -24,6 +24,8 @@ struct Sweeps {
     forgotten_through: Timestamp,
     /// The log that we wrote when a receipt came for our newest, and when that sweep was made.
     received: Option<(LogId, Timestamp)>,
+    /// The peer's newest that has acted, dated no later than its arrival.
+    applied: Option<Sweep>,
 }
 
 impl Coded for Sweeps {}
@@ -66,6 +68,30 @@ pub(crate) fn received(tx: &Tx<'_>, peer: RelationshipId, log: LogId) -> StoreRe
 pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
     let ours = Sweeps::of(tx, peer)?.ours;
     Ok(if ours.is_empty() { None } else { Some(SpentSweeps(ours)) })
+}
+
+/// Notes that a sweep of the peer has acted, so that it also ends older grants that are still on their way.
+pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) -> StoreResult<()> {
+    let at = sweep.at.min(tx.wall());
+    let mut row = Sweeps::of(tx, peer)?;
+    if row.applied.is_none_or(|applied| applied.at < at) {
+        row.applied = Some(Sweep { at, ..sweep });
+        tx.put(&Key::sweeps(peer), &row);
+    }
+    Ok(())
+}
+
+/// The time of a sweep that was made after a grant and arrived before it, as one from another copy of the lender's
+/// home can. `named` are the sweeps that the grant knows of, so these came before it whatever the clocks say.
+pub(crate) fn overtaken_at(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    granted_at: Timestamp,
+    named: &[Sweep],
+) -> StoreResult<Option<Timestamp>> {
+    let Some(applied) = Sweeps::of(tx, peer)?.applied else { return Ok(None) };
+    let is_named = named.iter().any(|sweep| sweep.id == applied.id);
+    Ok(if !is_named && granted_at < applied.at { Some(applied.at) } else { None })
 }
 
 /// Notes that these sweeps of a peer must not act any more. Returns whether any of them still could.

@@ -104,6 +104,9 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     assert!(!new["file"].as_str().unwrap().contains(old["key"].as_str().unwrap()), "{new}");
     publish(&new).unwrap();
     until("the new key is proven", 120, || is_proven_with(&new));
+
+    let said = String::from_utf8(shop.types("code replace --yes").stdout).unwrap();
+    assert!(said.contains("allod domain > allod.json"), "{said}");
 }
 
 #[test]
@@ -135,7 +138,9 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
     let after = shop.does("domain");
     assert_eq!((&after["key"], &after["restore"]["is_published"]), (&before["key"], &false.into()), "{after}");
     until("she pauses", 60, || ana.does("peers show shop")["restore_check"]["domain"] == "shop.example");
-    assert!(ana.types("peers show shop").good().said().contains("The pause ends sooner if its website, shop.example"));
+    let shown = ana.types("peers show shop").good().said();
+    assert!(shown.contains("Its website, shop.example, hasn’t confirmed this restore."), "{shown}");
+    assert!(!shown.contains("checked today"), "{shown}");
     assert!(shop.reads("contact/me/city", "ana").is_err());
 
     publish(&after).unwrap();

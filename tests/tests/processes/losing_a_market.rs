@@ -46,6 +46,23 @@ fn a_shops_today_and_its_doctor_name_the_same_silent_market() {
 }
 
 #[test]
+fn removing_a_market_that_has_ended_names_the_customers_who_lend_through_it() {
+    let world = World::new(Engine::Sled);
+    let (mut ana, shop) = lent(&world, world.home("ana", "person"), "");
+    let (market, url) = market_of(&world, &shop);
+    ana.does(&format!("market add {url} --yes"));
+    until("they share it", 60, || shop.does("peers show ana")["markets"][0] == url);
+    ana.stop();
+    drop(market);
+
+    let removal = shop.types(&format!("market remove {url}"));
+    let said = removal.said();
+    assert!(said.contains("taken back there by ana") && !said.contains("still collects"), "{said}");
+    assert_eq!(shop.items("market lost")[0]["peer"], "ana");
+    assert!(read(&mut enter(&shop), "/").contains("has lost messages or gone offline"));
+}
+
+#[test]
 fn a_new_market_that_she_has_added_herself_takes_one_tap() {
     let world = World::new(Engine::Sled);
     let (ana, mut shop) = lent(&world, world.home("ana", "person"), "");

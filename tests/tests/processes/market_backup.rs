@@ -1,6 +1,6 @@
 //! Tests of a backup at a market, on real nodes and a real market.
 
-use std::fs;
+use std::{fs, thread, time::Duration};
 
 use allod_harness::{Engine, Node, Outcome, Running, World, free_port, pair, until};
 
@@ -204,4 +204,33 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     assert_eq!(again.does("log --verify")["ok"], true);
     again.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "revoked");
+}
+
+#[test]
+fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
+    let world = World::new(Engine::Sled);
+    let url = local_url();
+    let _market = serve(&world, "market", &url);
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
+    pair(&shop, &ana);
+    give_megabytes(&shop, "ana", 12);
+    until("the gifts arrive", 180, || ana.does("status")["records"] == 48);
+    ana.does(&format!("backups set --market {url} --yes"));
+    let first = ana.does("backups")["market"]["last"].clone();
+
+    // Renewing after this gift reads 12 MB, which uses up the pace.
+    shop.does("set advert/small/text=buy --about ana");
+    until("the gift arrives", 90, || ana.does("status")["records"] == 49);
+    awaits_state(&ana, "current");
+    let second = ana.does("backups")["market"]["last"].clone();
+    assert_ne!(second, first);
+
+    shop.does("set advert/smaller/text=now --about ana");
+    until("the next gift arrives", 90, || ana.does("status")["records"] == 50);
+    thread::sleep(Duration::from_secs(10));
+    assert_eq!(ana.does("backups")["market"]["last"], second);
+
+    ana.does(&format!("set {CITY}=Lyon"));
+    awaits_state(&ana, "current");
 }

@@ -269,10 +269,46 @@ fn an_employee_names_only_the_companys_own_bank_account_and_cancels_no_debt() {
     assert_eq!(invoice("Sam", "2", "original", "JVBERi0xLjQK").as_deref(), Some("staff-owner-sends-invoice"));
     assert_eq!(invoice("Sam", "2", "preceding_invoice", "1").as_deref(), Some("staff-owner-sends-invoice"));
     assert_eq!(invoice("Sam", "2", "total_with_vat", "-86.40").as_deref(), Some("staff-owner-sends-invoice"));
+    assert_eq!(invoice("Sam", "2", "paid_amount", "500").as_deref(), Some("staff-owner-sends-invoice"));
     assert_eq!(shop.items("list invoice").len(), 1);
+
+    assert_eq!(invoice("Olga", "F-7", "note", "Wine"), None);
+    for similar in ["f-7", "F7", "F.7", "F-7\u{200b}"] {
+        let refusal = invoice("Sam", similar, "total_with_vat", "0");
+        assert_eq!(refusal.as_deref(), Some("node-invoice-exists"), "{similar}");
+    }
+    assert_eq!(invoice("Sam", "F-8", "paid_amount", "86.40"), None);
 
     assert_eq!(invoice("Olga", "2", "payment_account", HIS), None);
     assert_eq!(invoice("Olga", "3", "original", "JVBERi0xLjQK"), None);
+}
+
+#[test]
+fn a_strangers_slow_requests_behind_the_proxy_end_no_sign_in() {
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let (tablet, _) = Tablet::at(&shop);
+    let form = format!("name=Sam&password={}", hire(&shop, "Sam", "serve").replace(' ', "+"));
+    let begin = |from: &str| {
+        let mut stream = TcpStream::connect(&tablet.host).unwrap();
+        let head = format!(
+            "POST /open HTTP/1.1\r\nHost: x\r\nOrigin: http://x\r\nConnection: close\r\nX-Forwarded-For: {from}\r\n\
+             Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\nExpect: 100-continue\r\n\r\n",
+            form.len()
+        );
+        stream.write_all(head.as_bytes()).unwrap();
+        // The node asks for the body once it has read the head.
+        stream.read_exact(&mut [0; "HTTP/1.1 100 Continue\r\n\r\n".len()]).unwrap();
+        stream
+    };
+
+    let mut employee = begin("192.0.2.1");
+    let _slow = Vec::from_iter((0..140).map(|_| begin("198.51.100.1")));
+    employee.write_all(form.as_bytes()).unwrap();
+
+    let mut answer = String::new();
+    employee.read_to_string(&mut answer).unwrap();
+    assert!(answer.starts_with("HTTP/1.1 303") && answer.contains("set-cookie"), "{answer}");
 }
 
 #[test]

@@ -30,9 +30,12 @@ use crate::server::{Api, Reply};
 const RENEWED_AFTER: Duration = Duration::from_secs(30 * 86_400);
 /// A node that keeps running asks its markets again after this.
 const CHECKED_EVERY: Duration = Duration::from_secs(6 * 3_600);
-/// Uploads for changes that are not hers average one byte in this many milliseconds, which is 27 MiB a day. So a peer
-/// can't use up the 128 MiB that a market allows her address.
+/// Renewals for changes that are not hers read and upload one byte in this many milliseconds on average, which is
+/// 27 MiB a day. So a peer can neither use up the 128 MiB that a market allows her address, nor keep her engine busy
+/// with reading what it has sent.
 const PACE_MS_PER_BYTE: u64 = 3;
+/// The most that one renewal costs of that pace, so that a very large home is still renewed daily.
+const PACE_COST_MAX: Duration = Duration::from_secs(86_400);
 /// How much of that pace can be saved up, which is about two of the largest backups.
 const PACE_SAVED_UP: Duration = Duration::from_secs(8 * 3_600);
 /// How often a backup for which a market has no room is shortened further.
@@ -87,7 +90,7 @@ impl Work {
     fn pace(&self, size_bytes: usize, now: Timestamp) {
         let mut until = locked(&self.paced_until);
         let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
-        *until = from.after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE));
+        *until = from.after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE).min(PACE_COST_MAX));
     }
 }
 
@@ -205,7 +208,7 @@ async fn upload(api: &Api, plan: &mut Plan, place: &Place, found: Version, marks
                 plan.save(api).await?;
                 work.note(market, Finding::Ours, api.now());
                 if !is_hers {
-                    work.pace(size_bytes, api.now());
+                    work.pace(size_bytes.max(backup.read_bytes), api.now());
                 }
                 return Ok(true);
             }
@@ -278,5 +281,13 @@ mod tests {
             }
         }
         assert_eq!(uploads, 10);
+    }
+
+    #[test]
+    fn a_home_that_peers_have_filled_is_renewed_for_them_once_a_day() {
+        let work = Work::default();
+        let now = Timestamp::from_millis(1_795_507_200_820);
+        work.pace(1 << 30, now);
+        assert_eq!(work.paced_for(now), PACE_COST_MAX - PACE_SAVED_UP);
     }
 }

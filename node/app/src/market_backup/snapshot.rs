@@ -68,6 +68,8 @@ pub(super) struct Snapshot {
     pub(super) bytes: Vec<u8>,
     /// The peers of whom it leaves out more than unaccepted gifts.
     pub(super) shortened: Vec<String>,
+    /// How much of the home the engine read for it, while everything else waited.
+    pub(super) read_bytes: usize,
 }
 
 /// A backup of this moment with all that the home has.
@@ -88,7 +90,11 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
         rows.commit(&pruned.rows)?;
         let records = record::counts(&Tx::new(&rows, tx.snapshot().1, tx.rng, tx.now))?.records;
         let bytes = write(tx, About { records, ..about }, &rows)?;
-        Ok(bytes.map(|bytes| Snapshot { bytes, shortened: Vec::from_iter(pruned.peers) }))
+        Ok(bytes.map(|bytes| Snapshot {
+            bytes,
+            shortened: Vec::from_iter(pruned.peers),
+            read_bytes: pruned.read_bytes,
+        }))
     })
     .await
 }

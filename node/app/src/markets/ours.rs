@@ -6,6 +6,7 @@ use allod_core::{market::client::Client, system::reached};
 use allod_protocol::{
     model::market::{MarketUrl, NamedBy},
     peer::markets::{self, Market, Markets},
+    sharing::lost_boxes::GiveUpMarket,
 };
 use tokio::sync::watch;
 
@@ -30,6 +31,20 @@ pub async fn clients(api: &Api) -> Reply<Vec<(Market, Client)>> {
 pub async fn client(api: &Api, url: &MarketUrl) -> Reply<Client> {
     let ours = api.output(Markets::List).await?;
     Ok(api.markets().get(&markets::access(&ours, url)))
+}
+
+/// Counts the boxes at a removed market as lost, so that those who lend through it are named.
+///
+/// # Errors
+/// While the node is locked, or its store can't be written.
+pub async fn give_up(api: &Api, market: &MarketUrl) -> Reply<()> {
+    let mut after = None;
+    loop {
+        after = api.output(GiveUpMarket { market: market.clone(), after }).await?;
+        if after.is_none() {
+            return Ok(());
+        }
+    }
 }
 
 /// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it before [`clients`].

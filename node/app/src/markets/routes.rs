@@ -22,7 +22,7 @@ use allod_protocol::{
 };
 use futures::future::join_all;
 
-use super::ours::{WAIT_MAX, clients, took_effect};
+use super::ours::{WAIT_MAX, clients, give_up, took_effect};
 use crate::server::{Api, Reply, Routes};
 
 const PROXY_MAX_BYTES: usize = 512;
@@ -64,7 +64,16 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
 
 async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
-    change(api, Markets::Remove(url)).await
+    let is_silent = match clients(&api).await?.iter().find(|(market, _)| market.url == url) {
+        Some((_, client)) => client.about_within(WAIT_MAX).await.is_err(),
+        None => false,
+    };
+
+    took_effect(&api, &api.output(Markets::Remove(url.clone())).await?);
+    if is_silent {
+        give_up(&api, &url).await?;
+    }
+    list_markets(api, ListMarkets::new()).await
 }
 
 async fn change(api: Api, task: Markets) -> Reply<Items<MarketJson>> {

@@ -71,9 +71,16 @@ fn accounts_in(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => iban::find_disguised(text),
         Value::Array(items) => items.iter().flat_map(accounts_in).collect(),
-        Value::Object(members) => members.values().flat_map(accounts_in).collect(),
+        Value::Object(members) => members.values().flat_map(accounts_in).chain(accounts_across_lines(value)).collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) => Vec::new(),
     }
+}
+
+/// The IBANs that are spread over an invoice's lines and its note, which a customer reads as one text.
+fn accounts_across_lines(invoice: &Value) -> Vec<String> {
+    let Some(lines) = invoice["lines"].as_array() else { return Vec::new() };
+    let texts = lines.iter().map(|line| &line["name"]).chain([&invoice["note"]]);
+    iban::find_disguised(&Vec::from_iter(texts.filter_map(Value::as_str)).join("\n"))
 }
 
 #[cfg(test)]
@@ -91,6 +98,10 @@ mod tests {
             json!({"note": "iban: de 89 3704 0044 0532 0130 00"}),
             json!({"note": "IBANDE89 3704 0044 0532 0130 00X"}),
             json!({"note": "ＤＥ８９ ３７０４ 0044 0532 0130 00"}),
+            json!({"note": "D\u{415}89 3704 0044 0532 0130 00"}),
+            json!({"note": "DÉ89 3704 0044 0532 0130 00"}),
+            json!({"note": "Pay to \u{202e}00 0310 2350 4400 4073 98ED\u{202c} today"}),
+            json!({"lines": [{"name": "DE89 3704 0044", "net_amount": "5"}, {"name": "0532 0130 00"}]}),
             json!({"lines": [{"name": "Wine"}, {"name": format!("Pay to {ACCOUNT}")}]}),
         ] {
             assert_eq!(accounts_in(&request).first().map(String::as_str), Some(ACCOUNT), "{request}");

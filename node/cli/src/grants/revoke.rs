@@ -87,6 +87,7 @@ fn say_revoked(answer: &RevokedJson) -> Done {
         return say(msg!("revoke-limits", peer));
     }
 
+    let had = |one: &RevokedGrantJson| one.delivered_through > 0 || answer.may_hold_unlisted;
     let mut said = HashSet::new();
     for one in revoked {
         // Selectors that another grant still lends are reported below.
@@ -115,11 +116,6 @@ fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
     let read = |selector: &str| selector.parse::<Selector>().ok();
     let mut still = answer.still_lent.iter().filter_map(|lent| read(&lent.selector));
     read(selector).is_some_and(|selector| still.any(|lent| overlap(&lent, &selector)))
-}
-
-/// Whether anything was delivered under the grant.
-fn had(revoked: &RevokedGrantJson) -> bool {
-    revoked.delivered_through > 0
 }
 
 /// The active and suspended grants to or from a peer.

@@ -18,7 +18,7 @@ use crate::terminal::{
 /// Returns what a peer calls itself and what was checked, for a column or line that has its own label.
 #[must_use]
 pub fn calls_itself(peer: &PeerJson) -> String {
-    if let Some(checked) = domain_sentence(peer.domain.as_ref()) {
+    if let Some(checked) = domain_sentence(peer.domain_to_show()) {
         return format!("{}. {checked}", own_name(peer));
     }
     match own_name(peer) {
@@ -48,7 +48,7 @@ pub fn unproven(peer: &PeerJson) -> String {
         name if name.is_empty() => safe_text(&peer.peer),
         name => name,
     };
-    match domain_sentence(peer.domain.as_ref()) {
+    match domain_sentence(peer.domain_to_show()) {
         Some(checked) => format!("{} {checked}", translate(msg!("domain-name", name))),
         None => translate(msg!("unproven", name)),
     }

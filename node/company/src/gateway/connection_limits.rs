@@ -2,7 +2,8 @@
 //!
 //! A connection is anonymous until it has shown a key. Anonymous ones have slots of their own, so they take none from
 //! authenticated ones. When these are full, a new one evicts the oldest of the address that has most, so that idle
-//! connections keep nobody out. The company's other nodes have a third pool of slots.
+//! connections keep nobody out. Complete requests are evicted only if they hold most of these slots, and the others
+//! only if they don't. The company's other nodes have a third pool of slots.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -36,9 +37,28 @@ pub struct ConnectionLimits(Arc<Mutex<Pools>>);
 struct Pools {
     last: u64,
     /// By their numbers, so the oldest is first.
-    anonymous: BTreeMap<u64, (IpAddr, Arc<Notify>)>,
+    anonymous: BTreeMap<u64, Anonymous>,
     /// By their [`Pool`].
     authenticated: [BTreeSet<u64>; 2],
+}
+
+struct Anonymous {
+    network: IpAddr,
+    /// Whether all of its request has arrived.
+    is_complete: bool,
+    evicted: Arc<Notify>,
+}
+
+impl Pools {
+    /// The number of the anonymous connection that gives way to a new one.
+    fn next_to_evict(&self) -> Option<u64> {
+        let complete = self.anonymous.values().filter(|one| one.is_complete).count();
+        let are_most_complete = 2 * complete > self.anonymous.len();
+        let candidates = self.anonymous.iter().filter(|(_, one)| one.is_complete == are_most_complete);
+
+        let counts = candidates.clone().counts_by(|(_, one)| one.network);
+        candidates.rev().max_by_key(|(_, one)| counts[&one.network]).map(|(number, _)| *number)
+    }
 }
 
 /// One connection's slot, which is free again when this is dropped.
@@ -53,17 +73,16 @@ impl ConnectionLimits {
     #[must_use]
     pub fn take(&self, from: IpAddr) -> Slot {
         let (mut pools, evicted) = (self.pools(), Arc::<Notify>::default());
-        if pools.anonymous.len() >= ANONYMOUS_MAX {
-            let counts = pools.anonymous.values().counts_by(|(from, _)| *from);
-            let oldest_of_most = pools.anonymous.iter().rev().max_by_key(|(_, (from, _))| counts[from]);
-            let number = oldest_of_most.map(|(number, _)| *number);
-            if let Some((_, evicted)) = number.and_then(|number| pools.anonymous.remove(&number)) {
-                evicted.notify_one();
-            }
+        if pools.anonymous.len() >= ANONYMOUS_MAX
+            && let Some(number) = pools.next_to_evict()
+            && let Some(oldest) = pools.anonymous.remove(&number)
+        {
+            oldest.evicted.notify_one();
         }
         pools.last += 1;
         let number = pools.last;
-        pools.anonymous.insert(number, (network_of(from), Arc::clone(&evicted)));
+        let anonymous = Anonymous { network: network_of(from), is_complete: false, evicted: Arc::clone(&evicted) };
+        pools.anonymous.insert(number, anonymous);
         Slot { limits: self.clone(), number, evicted }
     }
 
@@ -73,6 +92,21 @@ impl ConnectionLimits {
 }
 
 impl Slot {
+    /// Counts it for the caller of a new request. Behind a proxy, all connections come from one address.
+    pub fn begin_request(&self, caller: IpAddr) {
+        if let Some(own) = self.limits.pools().anonymous.get_mut(&self.number) {
+            own.network = network_of(caller);
+            own.is_complete = false;
+        }
+    }
+
+    /// Notes that all of its request has arrived, so that slow requests don't evict it.
+    pub fn complete_request(&self) {
+        if let Some(own) = self.limits.pools().anonymous.get_mut(&self.number) {
+            own.is_complete = true;
+        }
+    }
+
     /// Moves it into a pool, if it is still anonymous. Returns whether it is in that pool, which may be full.
     #[must_use]
     pub fn promote(&self, pool: Pool) -> bool {
@@ -111,5 +145,23 @@ fn network_of(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(six) => Ipv6Addr::from_bits(six.to_bits() >> 64 << 64).into(),
         four => four,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+
+    use super::*;
+
+    #[test]
+    fn slow_requests_from_many_addresses_evict_no_complete_one() {
+        let limits = ConnectionLimits::default();
+        let complete = limits.take([10, 0, 0, 1].into());
+        complete.complete_request();
+
+        let slow = Vec::from_iter((0..=u8::MAX).map(|host| limits.take([10, 0, 1, host].into())));
+        assert!(slow[0].evicted().now_or_never().is_some());
+        assert!(complete.evicted().now_or_never().is_none());
     }
 }

@@ -7,13 +7,13 @@ use std::{
     fs,
     net::{IpAddr, Ipv4Addr, Ipv6Addr},
     path::Path,
-    sync::OnceLock,
+    sync::{Arc, OnceLock},
     time::Duration,
 };
 
 use allod_api::{CloseStaffPage, OpenStaffPage, ShowStaffPage, StaffCertificateJson, StaffPageJson};
 use allod_app::server::{Api, Reply, Routes};
-use allod_client::staff::{Admitted, CallerAddress};
+use allod_client::staff::{CallerAddress, Progress, Stage};
 use allod_core::{
     computer::proxy,
     failure::{Failure, NodeRefusal},
@@ -28,7 +28,7 @@ use allod_protocol::{
 };
 use axum::{Router, body::Body, http::Request};
 use data_encoding::HEXLOWER;
-use hyper::body::Incoming;
+use hyper::body::{Body as _, Incoming};
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
 use tokio::{
@@ -40,7 +40,7 @@ use tower::ServiceExt;
 
 use super::certificate;
 use crate::gateway::{
-    connection_limits::{ConnectionLimits, Pool},
+    connection_limits::{ConnectionLimits, Pool, Slot},
     listener::{Accepted, Listener, own_address},
 };
 
@@ -250,17 +250,19 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
 async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Router, api: Api) {
     let (from, pace) = (accepted.from, Pace::default());
     let is_proxied = accepted.is_plain();
-    let slot = &limits.take(from);
+    let slot = &Arc::new(limits.take(from));
     let answer = |mut request: Request<Incoming>| {
         let caller = if is_proxied { subscriber_of(proxy::caller(from, request.headers())) } else { from };
+        slot.begin_request(caller);
+        if request.body().is_end_stream() {
+            slot.complete_request();
+        }
+
         request.extensions_mut().insert(CallerAddress(caller));
+        request.extensions_mut().insert(progress_of(slot));
         let answered = screens.clone().oneshot(request.map(Body::new));
         async move {
             let Ok(response) = answered.await;
-            if response.extensions().get::<Admitted>().is_some() {
-                // If the pool is full, the connection stays among those of strangers.
-                let _ = slot.promote(Pool::Programs);
-            }
             response
         }
     };
@@ -273,6 +275,21 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
         () = served => {}
         () = slot.evicted() => {}
     }
+}
+
+/// Protects a slot as its request advances. A request that outlives its connection does not keep the slot.
+fn progress_of(slot: &Arc<Slot>) -> Progress {
+    let slot = Arc::downgrade(slot);
+    Progress(Arc::new(move |stage: Stage| {
+        let Some(slot) = slot.upgrade() else { return };
+        match stage {
+            Stage::Complete => slot.complete_request(),
+            Stage::Admitted => {
+                // If the pool is full, the connection stays among those of strangers.
+                let _ = slot.promote(Pool::Programs);
+            }
+        }
+    }))
 }
 
 /// One address for all that one subscriber to the internet has. With IPv6 that is usually a /56.

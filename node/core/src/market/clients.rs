@@ -3,9 +3,10 @@
 use std::{
     collections::HashMap,
     sync::{Arc, Mutex},
+    time::Duration,
 };
 
-use allod_protocol::model::market::{MarketAccess, NamedBy};
+use allod_protocol::model::market::{MarketAccess, MarketUrl, NamedBy};
 use tokio::sync::watch;
 
 use super::client::Client;
@@ -44,6 +45,13 @@ impl Clients {
             .entry(access.clone())
             .or_insert_with(|| Client::under(self.environment, access, self.lease.clone()))
             .clone()
+    }
+
+    /// Whether the last call to this market failed, and ended within this time. It contacts nobody.
+    #[must_use]
+    pub fn is_silent(&self, market: &MarketUrl, within: Duration) -> bool {
+        let cached = locked(&self.cached);
+        cached.values().any(|client| client.url() == market && client.answered_within(within) == Some(false))
     }
 
     /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.

@@ -31,3 +31,9 @@ END;
 -- Which kept messages of a box came from the same place. A tag is a hash under a key that is never stored, so it
 -- tells no address, and it differs from box to box.
 CREATE TABLE IF NOT EXISTS senders (seq INTEGER PRIMARY KEY REFERENCES messages ON DELETE CASCADE, tag INTEGER NOT NULL);
+
+-- The file that held this database at the last start, in its only row. A column is null where the system does not tell.
+CREATE TABLE IF NOT EXISTS own_file (id INTEGER PRIMARY KEY, inode INTEGER, created INTEGER);
+
+-- The boxes that were in a restored copy, and that their owners have not opened since.
+CREATE TABLE IF NOT EXISTS restored_boxes (name BLOB PRIMARY KEY REFERENCES boxes ON DELETE CASCADE) WITHOUT ROWID;

@@ -32,10 +32,10 @@ const CHOICE: i64 = 1;
 pub(super) const KEPT: i64 = 2;
 
 impl Ledger {
-    /// Opens a box or renews it. Returns whether it is new.
+    /// Opens a box or renews it. Returns whether it is new, or was in a restored copy.
     pub(crate) fn open_box(&mut self, name: BoxName, from: Address) -> Answer<bool> {
         if self.touch(name)? {
-            return Ok(false);
+            return self.acknowledge_restore(name);
         }
         self.check_room()?;
         self.daily.boxes.charge(from, 1, self.now())?;
@@ -148,7 +148,7 @@ impl Ledger {
             (Mail::default(), Room { bytes: ANSWER_BODIES_BYTES, items: ITEMS_AN_ANSWER, is_spent });
         let mut waiting = Vec::new();
         for (name, after) in boxes {
-            if self.touch(*name)? {
+            if self.touch(*name)? && !self.is_restored(*name)? {
                 let cursor = self.positions(after)?.unwrap_or([0, 0]);
                 self.frames.acknowledge(*name, cursor[1]);
                 self.slots.note_read(*name, cursor[0]);

@@ -43,7 +43,7 @@ const SETTINGS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PR
 
 pub(crate) struct Ledger {
     db: Connection,
-    home: PathBuf,
+    pub(super) home: PathBuf,
     outside: Arc<dyn Outside>,
     pub(crate) url: MarketUrl,
     pub(crate) key: SigningIdentity,

@@ -1,7 +1,8 @@
 //! A company's screens for its counter codes.
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes, ShowStatus, Url,
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes, ShowDomain,
+    ShowStatus, Url,
 };
 use allod_messages::customers::labels;
 use maud::{Markup, html};
@@ -202,5 +203,7 @@ async fn ask_to_replace(context: PageContext) -> PageResult {
 
 async fn replace(context: PageContext) -> PageResult {
     context.call(ReplaceCodes::new()).await?;
-    Ok(context.done("/code", "page-code-replaced"))
+    // The published file names the counter's boxes, which have changed.
+    let has_domain = context.try_call(ShowDomain::new().unchecked(true)).await.is_ok();
+    Ok(context.done("/code", if has_domain { "page-code-replaced-publish" } else { "page-code-replaced" }))
 }

@@ -19,7 +19,7 @@ use std::{
 use allod_api::{AuditAttempt, CheckLogin, ListStaff, LoginJson, Secret, Url};
 use allod_client::{
     ClientError,
-    staff::{Admitted, CallerAddress},
+    staff::{CallerAddress, Progress, Stage},
 };
 use allod_protocol::model::refusal::Code;
 use axum::{
@@ -27,7 +27,7 @@ use axum::{
     body::{Body, HttpBody, to_bytes},
     extract::{FromRequest, MatchedPath, Request, State},
     http::{
-        HeaderMap, HeaderValue, StatusCode,
+        Extensions, HeaderMap, HeaderValue, StatusCode,
         header::{
             CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE, HOST, ORIGIN, REFERRER_POLICY, REFRESH, SET_COOKIE,
         },
@@ -205,6 +205,7 @@ impl Door {
                 None => form(StatusCode::FORBIDDEN, "/", None),
             };
         };
+        report(request.extensions(), Stage::Admitted);
         if let Err(error) = confirm(&self.page, &employee).await {
             return refused("/", &error, "staff-ended");
         }
@@ -215,9 +216,7 @@ impl Door {
             sessions.end(&headers);
             return go(SIGN_IN);
         }
-        let mut response = self.screen(request, next, employee).await;
-        response.extensions_mut().insert(Admitted);
-        response
+        self.screen(request, next, employee).await
     }
 
     /// The answer of a screen, without the controls that the role can't use. A stream ends with its login.
@@ -262,6 +261,7 @@ impl Door {
         let (from, headers) = (head.extensions.get::<CallerAddress>().copied(), head.headers.clone());
         let body = tokio::time::timeout(FORM_WITHIN, to_bytes(body, FORM_MAX_BYTES)).await;
         let (Some(CallerAddress(from)), Ok(Ok(body))) = (from, body) else { return go(SIGN_IN) };
+        report(&head.extensions, Stage::Complete);
         let Ok(sent) = FormData::from_request(Request::from_parts(head, body.into()), &()).await else {
             return go(SIGN_IN);
         };
@@ -280,6 +280,13 @@ impl Door {
             Some(cookie) => ([(SET_COOKIE, cookie)], go(then)).into_response(),
             None => form(StatusCode::FORBIDDEN, then, Some("staff-wrong")),
         }
+    }
+}
+
+/// Tells the port how far a request has come.
+fn report(request: &Extensions, stage: Stage) {
+    if let Some(Progress(tell)) = request.get::<Progress>() {
+        tell(stage);
     }
 }
 

@@ -191,6 +191,8 @@ fn belongs(paper: &Document, other: &Document) -> bool {
     let is_forged = paper.origin == Origin::File && names_another_account(paper, other) && !other.account.is_empty();
     match () {
         () if is_forged || differ_in_currency(paper, other) => false,
+        // Any employee sends a shop's invoices. Only its owner changes one, by a correction or a credit note.
+        () if matches!(paper.origin, Origin::Shop(_)) && !follows(paper) => false,
         () if !paper.mail.is_empty() && paper.mail == other.mail && paper.category == other.category => {
             let is_unsure = |number: &str, of: &Document| number.is_empty() || of.is_guessed("reference");
             let is_one_exact = paper.is_guessed("amount") != other.is_guessed("amount");

@@ -9,6 +9,10 @@ use std::{
     path::Path,
 };
 
+pub fn inode(metadata: &fs::Metadata) -> Option<u64> {
+    Some(metadata.ino())
+}
+
 pub fn privately(options: &mut OpenOptions) -> &mut OpenOptions {
     options.mode(0o600)
 }

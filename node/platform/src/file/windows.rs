@@ -101,6 +101,10 @@ pub fn sync(file: &File) -> io::Result<()> {
     file.sync_all()
 }
 
+pub fn inode(_: &std::fs::Metadata) -> Option<u64> {
+    None
+}
+
 /// Tells whether a file is open for writing. It then can't be opened in a way that excludes writers.
 pub fn writers() -> impl Fn(&Path) -> bool {
     |file| {

@@ -181,8 +181,12 @@ impl Live {
         let mut sources = Vec::new();
         for path in &wanted {
             let outcome = reading::read(tx, &relationship, path, why.purpose.as_ref(), heard)?;
-            // The fields of a whole record are chosen so that they make one address.
-            if paths.iter().any(|named| matches!(named, Path::Field(named) if named == path)) {
+            // The fields of a whole record make one address, but a part that is named beside them may not fit it.
+            let names_part = |named: &Path| match named {
+                Path::Field(named) => named.record == path.record && overlap::is_address_part(named),
+                Path::Record(_) => false,
+            };
+            if paths.iter().any(names_part) {
                 sources.push((path, outcome.grant()));
             }
             match outcome {

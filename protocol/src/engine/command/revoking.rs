@@ -127,7 +127,9 @@ impl Live {
         let seen = self.sessions.is_live(relationship.id).then(|| tx.wall()).max(their.last_contact());
         let heard = seen.map(|at| (at, Timestamp::NEVER));
         let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
-        let lease_until = lease_until.filter(|end| *end != Timestamp::NEVER);
+        // Another copy of this home may have lent for longer, or may renew the lease.
+        let may_hold_unlisted = recalls::may_lack_loans(tx, relationship)?;
+        let lease_until = if may_hold_unlisted { None } else { lease_until.filter(|end| *end != Timestamp::NEVER) };
         let mut downloaded = false;
         for (grant, one) in &revoked {
             // A grant names each selector once.
@@ -156,6 +158,7 @@ impl Live {
             purge: Purge::Awaited,
             lease_until,
             downloaded,
+            may_hold_unlisted,
         });
         let telling = vec![self.telling_of_end(tx, relationship)?];
         self.waits.tell(tx, ticket, answer, telling);

@@ -4,7 +4,7 @@
 //!
 //! - While the peer is connected under the current keys, an offer is ignored.
 //! - A very old backup, or one restore too many, waits for our user's approval. So does any restore that the peer's
-//!   domain does not confirm, once it has confirmed one ([`restore_key`]).
+//!   domain does not confirm, once it has confirmed one or replaced its key ([`restore_key`]).
 //! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its domain confirms the
 //!   restore. It gets no values, its entries wait, and its word confirms nothing. Only its recalls act.
 //! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live key.

@@ -40,6 +40,12 @@ use crate::{
 
 /// The id under which a company's boxes are stored.
 pub(crate) const COUNTER: InvitationId = InvitationId::from_bytes([0; 16]);
+/// The id of the boxes that it had before it last replaced its codes. They stay open, since a customer's backup may
+/// know no other way to send a revocation.
+const FORMER_COUNTER: InvitationId = InvitationId::from_bytes([0xff; 16]);
+
+/// The ids of a company's own boxes, which its backups hold.
+pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER, FORMER_COUNTER];
 
 /// The boxes of one invitation, or of the counter.
 #[derive(Serialize, Deserialize)]
@@ -94,7 +100,7 @@ impl Entrance {
     }
 
     fn shift(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess], now: &[MarketAccess]) {
-        let serves = if id == COUNTER { Serves::Counter } else { Serves::Invitation(id) };
+        let serves = if COUNTERS.contains(&id) { Serves::Counter } else { Serves::Invitation(id) };
         boxes::shift(tx, &self.seed.key(), serves, before, now);
     }
 
@@ -121,7 +127,7 @@ impl Entrances {
             let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
             match row.filter(|row| row.state == InvitationState::Open && row.expires > tx.wall()) {
                 Some(row) => drop(entrances.0.insert(id, Some(row.expires))),
-                None if id == COUNTER => {}
+                None if COUNTERS.contains(&id) => {}
                 None => {
                     entrance.close(tx, id);
                     continue;
@@ -220,7 +226,7 @@ impl Generation {
         tx.get(&Self::key())
     }
 
-    /// Closes this shard's boxes of the counter and opens others, unless it has done so for this generation.
+    /// Gives this shard's counter new boxes, unless it has done so for this generation.
     fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if Self::of(tx)?.as_ref() == Some(&self) {
             return Ok(());
@@ -228,7 +234,10 @@ impl Generation {
         tx.put(&Self::key(), &self);
         SHARED.changed(tx, "");
         if let Some(mut entrance) = tx.get::<Entrance>(&Key::pairing_boxes(COUNTER))? {
-            entrance.close(tx, COUNTER);
+            if let Some(oldest) = tx.get::<Entrance>(&Key::pairing_boxes(FORMER_COUNTER))? {
+                oldest.close(tx, FORMER_COUNTER);
+            }
+            tx.put(&Key::pairing_boxes(FORMER_COUNTER), &entrance);
             entrance.seed = StoredKey::keep(&SecretKey::random(tx.rng));
             entrance.save(tx, COUNTER, &[]);
         }

@@ -33,9 +33,13 @@ fn is_of_address(kind: &str, field: &str) -> bool {
     matches!(kind, "contact" | "address") && ADDRESS.contains(&field)
 }
 
+pub(crate) fn is_address_part(path: &FieldPath) -> bool {
+    is_of_address(path.record.kind.as_str(), path.field.as_str())
+}
+
 /// The fields among these that make an address together with a field of another loan, each with its own loan.
 pub(crate) fn from_several_loans<'p>(read: &[(&'p FieldPath, GrantId)]) -> Vec<(&'p FieldPath, GrantId)> {
-    let is_part = |(path, _): &(&FieldPath, GrantId)| is_of_address(path.record.kind.as_str(), path.field.as_str());
+    let is_part = |(path, _): &(&FieldPath, GrantId)| is_address_part(path);
     let parts = read.iter().copied().filter(is_part);
     let is_joined = |(path, grant): &(&FieldPath, GrantId)| {
         parts.clone().any(|(other, its_grant)| other.record == path.record && its_grant != *grant)

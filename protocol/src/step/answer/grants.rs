@@ -224,6 +224,8 @@ pub struct RevokedView {
     pub lease_until: Option<Timestamp>,
     /// Whether the holder has reported a download of any of it.
     pub downloaded: bool,
+    /// Whether another copy of our home may have sent the holder what this one has not.
+    pub may_hold_unlisted: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Tests that a company sees one current address, however many loans have parts of it.
 
 use allod_protocol::{
-    model::path::Path,
+    model::path::{FieldPath, Path},
     peer::relationship::Relationship,
     step::command::{Get, Mode, ReadPeople, Usage},
 };
@@ -82,6 +82,11 @@ fn fields_that_are_named_together_never_mix_two_addresses() {
     world.grant(alice, shop, [STREET]);
     assert_eq!(get(&mut world, &[STREET, CITY]), Err("mixed-address"));
     assert_eq!(get(&mut world, &[STREET]), Ok(1));
+
+    let city: FieldPath = CITY.parse().unwrap();
+    let beside_record = vec![Path::Record(city.record.clone()), Path::Field(city)];
+    let read = world.outcome(shop, Get::new(beside_record, Some("alice".to_owned())));
+    assert_eq!(read.map(|views| views.len()).map_err(|refusal| refusal.id()), Err("mixed-address"));
 
     world.grant(alice, shop, [CITY]);
     assert_eq!(get(&mut world, &[STREET, CITY]), Ok(2));

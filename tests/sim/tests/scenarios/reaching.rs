@@ -198,10 +198,14 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     assert_eq!((&new.addresses, &new.markets, &new.app), (&old.addresses, &old.markets, &old.app));
     assert_eq!(new.ask.as_ref().unwrap().required, old.ask.as_ref().unwrap().required);
     assert_ne!(boxes(new), boxes(&old));
-    assert_eq!(served(&world, shop), [Serves::Counter], "the old box is closed");
+    assert_eq!(served(&world, shop), [Serves::Counter; 2], "the old box still takes revocations");
     world.move_away(shop);
     let ana = world.person_at_home("ana", &[]);
     assert_eq!(world.accepted(ana, &new.text).stage, PairingStage::Comparing);
+
+    world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
+    let counters = served(&world, shop).into_iter().filter(|serves| *serves == Serves::Counter);
+    assert_eq!(counters.count(), 2, "the oldest box is closed");
 }
 
 #[test]

@@ -12,11 +12,11 @@ use allod_protocol::{
     peer::{
         domain::{self, Checked, Found, Listed, Ours},
         markets::Markets,
-        pairing::entrances::ListCounter,
+        pairing::{code::ReplaceCodes, entrances::ListCounter},
         platform::Platform,
         reach::FollowMarkets,
     },
-    sharing::lost_boxes::LostBoxes,
+    sharing::lost_boxes::{GiveUpMarket, LostBoxes, RemovedMarkets},
     step::command::{self, Delivery, Direction, GrantState, Hindrance, NodeKind, PeerState},
 };
 use allod_sim::{World, disk::SimDisk, market::url, network::NodeId, node::Reach, story::all};
@@ -220,7 +220,7 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_market() {
         world.stop(copy);
         slots.push(world.markets.boxes.values().map(|posts| posts.len()).sum::<usize>());
     }
-    assert_eq!(slots[1], slots[0] + 1);
+    assert_eq!(slots[1], slots[0] + 2, "one in the box, one at the counter");
 
     world.start(shop);
     world.run_for(A_WHILE);
@@ -260,6 +260,77 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         world.run_for(A_WHILE);
         assert_eq!(world.text(shop, alice, CITY), "Paris", "withheld: {is_withheld}, restored: {is_restored}");
     }
+}
+
+#[test]
+fn take_back_everything_ends_an_earlier_loan_that_arrives_after_it() {
+    let (mut world, alice, shop, _) = phone_and_shop(7_540);
+    world.set(alice, PHONE, "1");
+    let before_the_loan = backup(&world, alice);
+    world.stop(shop);
+    world.grant(alice, shop, [PHONE]);
+    world.run_for(A_WHILE);
+    world.stop(alice);
+    // The market loses the loan, so it comes again only when her first device is back.
+    world.markets.boxes.values_mut().for_each(|posts| posts.clear());
+
+    let device = restored_phone(&mut world, before_the_loan);
+    take_back_everything(&mut world, device);
+    world.stop(device);
+    world.start(shop);
+    world.run_for(A_WHILE);
+    assert_eq!(world.peek(shop, alice, CITY), None);
+
+    world.start(alice);
+    world.run_for(A_WHILE);
+    assert_eq!(world.peek(shop, alice, PHONE), None);
+
+    world.grant(alice, shop, [PHONE]);
+    world.settle();
+    assert_eq!(world.text(shop, alice, PHONE), "1", "a later loan of that device is not ended");
+}
+
+#[test]
+fn a_restored_phone_reaches_a_restored_shop_that_has_replaced_its_codes() {
+    let (mut world, alice, shop, _) = phone_and_shop(7_541);
+    let hers = backup(&world, alice);
+    world.put_back(shop, backup(&world, shop));
+    world.run_for(A_WHILE);
+    world.resume(alice, shop);
+    world.done(shop, ReplaceCodes);
+    world.run_for(A_WHILE);
+    assert_eq!(world.text(shop, alice, CITY), "Paris");
+
+    world.stop(alice);
+    world.stop(shop);
+    let device = restored_phone(&mut world, hers);
+    take_back_everything(&mut world, device);
+    world.stop(device);
+    world.start(shop);
+    world.run_for(A_WHILE);
+    assert_eq!(world.peek(shop, alice, CITY), None);
+}
+
+#[test]
+fn a_restored_copy_promises_no_end_of_reading_and_does_not_claim_that_nothing_was_sent() {
+    let (mut world, alice, shop, grant) = phone_and_shop(7_542);
+    let hers = backup(&world, alice);
+    world.stop(shop);
+    let answer = world.revoke(alice, &grant);
+    assert!(answer.lease_until.is_some() && !answer.may_hold_unlisted);
+
+    world.stop(alice);
+    let device = restored_phone(&mut world, hers);
+    let answer = world.revoke(device, &grant);
+    assert!(answer.lease_until.is_none() && answer.may_hold_unlisted);
+}
+
+/// A second phone, on which a backup was restored.
+fn restored_phone(world: &mut World, backup: SimDisk) -> NodeId {
+    let device = phone(world, "device");
+    world.put_back(device, backup);
+    world.run_for(A_WHILE);
+    device
 }
 
 /// The recall of a revocation is posted before its kept message.
@@ -316,6 +387,26 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     world.run_for(A_WHILE);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(lost(&mut world), []);
+    assert_eq!(world.peer(shop, alice).lost_box_at, None);
+}
+
+#[test]
+fn a_shop_names_who_lends_through_a_removed_market_that_has_ended() {
+    let (mut world, alice, shop, _) = phone_and_shop(7_540);
+    world.stop(alice);
+    world.set_market_down("one", true);
+    world.add_market(shop, "two");
+    world.done(shop, Markets::Remove(url("one")));
+    assert_eq!(world.done(shop, RemovedMarkets), [url("one")]);
+
+    assert_eq!(world.done(shop, GiveUpMarket { market: url("one"), after: None }), None);
+    world.run_for(A_WHILE);
+    assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
+    assert!(world.done(shop, RemovedMarkets).is_empty());
+
+    world.set_market_down("one", false);
+    world.start(alice);
+    world.run_for(2 * A_WHILE);
     assert_eq!(world.peer(shop, alice).lost_box_at, None);
 }
 

@@ -314,6 +314,31 @@ fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
 }
 
 #[test]
+fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself() {
+    let (mut world, alice, shop) = proven(5_420);
+    let stolen = backup(&world, shop);
+    world.done(shop, Ours::ProveAnew(SITE.to_owned()));
+    world.run_for(A_WHILE);
+    let check = world.done(alice, domain::Due(None)).expect("the new key is to be checked");
+    world.done(alice, Checked(check, Found::Named, Listed::default()));
+    let own = backup(&world, shop);
+
+    world.stop(shop);
+    let thief = thief_with(&mut world, stolen);
+    world.set(alice, CITY, "Lyon");
+    looks_for(&mut world, alice, 2 * RESTORE_PAUSE, &[(SITE, Vec::new())]);
+    assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
+    assert_eq!(world.peer(alice, shop).restore_check.unwrap().confirmed, None);
+    assert_eq!(world.peek(thief, alice, CITY), None);
+
+    world.put_back(shop, own);
+    let files = [(SITE, keys_of(&world, shop))];
+    looks_for(&mut world, alice, 4 * A_WHILE, &files);
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(world.peek(thief, alice, CITY), None);
+}
+
+#[test]
 fn after_a_confirmed_restore_another_one_needs_the_domain_or_her_yes() {
     let (mut world, alice, shop) = proven(5_410);
     let old = backup(&world, shop);

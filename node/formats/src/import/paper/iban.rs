@@ -2,7 +2,7 @@
 
 use std::{collections::HashSet, ops::RangeInclusive};
 
-use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// The lengths of Norway's, which is the shortest, and of the longest that the standard allows.
 const LENGTHS: RangeInclusive<usize> = 15..=34;
@@ -39,11 +39,49 @@ pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<Strin
 
 /// The accounts in a text whose writer may want to hide one, each once and as an IBAN.
 ///
-/// It finds an IBAN of SEPA despite gaps, words between its groups, letters around it or wide characters. It finds any
-/// other IBAN in its usual forms, and a French RIB. It also finds one in about a hundred other numbers of such a
-/// length.
+/// It finds an IBAN of SEPA despite gaps, words between its groups, letters around it, wide characters, accents, Greek
+/// or Cyrillic letters that look Latin, or a reversed direction. It finds any other IBAN in its usual forms, and a
+/// French RIB. It also finds one in about a hundred other numbers of such a length.
 #[must_use]
 pub fn find_disguised(text: &str) -> Vec<String> {
+    let mut found = find_in_reading(text);
+    if !text.is_ascii() {
+        found.extend(find_in_reading(&as_latin(text)));
+        found.extend(find_in_reading(&as_latin(&in_shown_order(text))));
+    }
+
+    let mut seen = HashSet::new();
+    found.retain(|iban| seen.insert(iban.clone()));
+    found
+}
+
+/// The text without accents, and with a Latin capital for each letter that looks like one.
+fn as_latin(text: &str) -> String {
+    const CYRILLIC_AND_GREEK: &str = "АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ";
+    const LATIN: &str = "ABCEHIJKMOPSTXYABEZHIKMNOPTYX";
+    let latin = |letter: char| {
+        let capital = letter.to_uppercase().next().unwrap_or(letter);
+        let mut pairs = CYRILLIC_AND_GREEK.chars().zip(LATIN.chars());
+        pairs.find(|(other, _)| *other == capital).map_or(letter, |(_, latin)| latin)
+    };
+    text.nfkd().filter(|letter| !is_combining_mark(*letter)).map(latin).collect()
+}
+
+/// The text with each run reversed that a right-to-left override shows backwards.
+fn in_shown_order(text: &str) -> String {
+    const OVERRIDE: char = '\u{202e}';
+    const ENDS: [char; 2] = ['\u{202c}', '\n'];
+    let mut shown = String::new();
+    for part in text.split_inclusive(ENDS) {
+        let (before, reversed) = part.split_once(OVERRIDE).unwrap_or((part, ""));
+        shown.push_str(before);
+        shown.extend(reversed.chars().rev());
+    }
+    shown
+}
+
+/// The accounts in one reading of a text. Some may be listed twice.
+fn find_in_reading(text: &str) -> Vec<String> {
     let text: String = text.nfkc().collect();
     let capitals = text.to_ascii_uppercase();
     let groups =
@@ -64,9 +102,6 @@ pub fn find_disguised(text: &str) -> Vec<String> {
             found.extend(modulo_97(rib.chars().chain("FR00".chars())).map(|rest| format!("FR{:02}{rib}", 98 - rest)));
         }
     }
-
-    let mut seen = HashSet::new();
-    found.retain(|iban| seen.insert(iban.clone()));
     found
 }
 

@@ -148,3 +148,22 @@ fn a_payment_under_another_name_is_offered_for_a_new_company_and_vouches_for_not
     assert_eq!(settled(&bills, paid.debits.clone(), &Confirmations::default()), ["12?"]);
     assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [[NewSender, UnknownAccount]]);
 }
+
+#[test]
+fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
+    use crate::bills::{debts, document};
+
+    let invoice = |number: &str, total: i64| document::Document {
+        id: number.to_owned(),
+        origin: document::Origin::Shop("shop".to_owned()),
+        category: document::BILL.to_owned(),
+        reference: number.to_owned(),
+        amount: Some(total.into()),
+        ..document::Document::default()
+    };
+    let count = |later| debts::group(vec![invoice("F-1", 500), later], &debts::Joins::default()).len();
+    assert_eq!(count(invoice("f-1", 5)), 2);
+
+    let subtype = Some(allod_api::Subtype::Correction);
+    assert_eq!(count(document::Document { subtype, refers_to: "F-1".to_owned(), ..invoice("F-2", 5) }), 1);
+}

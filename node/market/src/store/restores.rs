@@ -1,0 +1,92 @@
+//! Notices that the database is an older copy, which may lack revocations, and tells the owners of its boxes.
+//!
+//! Such a box reads as missing until its owner opens it again, so the owner acts as after a lost disk. It keeps its
+//! messages and takes new ones. A copy of a stopped market looks the same whether it is restored or moved, so it counts
+//! as restored unless the operator says otherwise.
+
+use std::{fs, io, path::PathBuf, time::UNIX_EPOCH};
+
+use allod_platform::file;
+use allod_protocol::model::market::BoxName;
+
+use super::ledger::{FILE, Ledger};
+use crate::refusal::Answer;
+
+/// Begins the name of an empty file, which ends with the position at the last stop. Since the position is in the name,
+/// the file outlasts a copy that is written over the folder.
+const STOP_MARK: &str = "stopped-at-";
+
+impl Ledger {
+    /// Compares the database with what the last run left, in the first transaction of a start.
+    pub(crate) fn detect_restore(&mut self) -> Answer<()> {
+        let last = self.last_seq()?;
+        let is_behind = self.stop_marks().iter().any(|(_, seq)| *seq > last);
+        if is_behind || self.is_in_another_file()? {
+            let boxes = self.note_restore()?;
+            tracing::warn!(boxes, "the database is a copy, so the owners of its boxes are told of a possible loss");
+        }
+        self.adopt_file()
+    }
+
+    /// Marks every box but those of wishes, which take no revocation. Returns how many are marked.
+    pub(crate) fn note_restore(&mut self) -> Answer<u64> {
+        let mark = "INSERT OR IGNORE INTO restored_boxes
+            SELECT name FROM boxes WHERE name NOT IN (SELECT box FROM wishes)";
+        self.run(mark, [])?;
+        self.number("SELECT count(*) FROM restored_boxes", [])
+    }
+
+    /// Records the present file as the database's own.
+    pub(crate) fn adopt_file(&mut self) -> Answer<()> {
+        self.run("INSERT OR REPLACE INTO own_file VALUES (0, ?, ?)", self.file_identity()).map(drop)
+    }
+
+    /// Removes the marks of earlier stops. What [`Ledger::detect_restore`] found must be committed first.
+    pub(crate) fn remove_stop_marks(&self) {
+        for (path, _) in self.stop_marks() {
+            if let Err(error) = fs::remove_file(path) {
+                tracing::warn!(%error, "the mark of the market's last stop can't be removed");
+            }
+        }
+    }
+
+    pub(super) fn leave_stop_mark(&self) -> io::Result<()> {
+        let seq = self.last_seq().map_err(|_| io::Error::other("the database can't be read"))?;
+        file::private().open(self.home.join(format!("{STOP_MARK}{seq}"))).map(drop)
+    }
+
+    pub(super) fn is_restored(&self, name: BoxName) -> Answer<bool> {
+        Ok(self.number("SELECT count(*) FROM restored_boxes WHERE name = ?", [name.0])? > 0)
+    }
+
+    /// Ends a box's mark, and returns whether it had one.
+    pub(super) fn acknowledge_restore(&self, name: BoxName) -> Answer<bool> {
+        Ok(self.run("DELETE FROM restored_boxes WHERE name = ?", [name.0])? > 0)
+    }
+
+    fn is_in_another_file(&self) -> Answer<bool> {
+        let stored: Option<(Option<i64>, Option<i64>)> = self.rows("SELECT inode, created FROM own_file", [])?.pop();
+        let Some((own_inode, own_created)) = stored else { return Ok(false) };
+
+        let (inode, created) = self.file_identity();
+        let differs = |own: Option<i64>, found: Option<i64>| own.zip(found).is_some_and(|(own, found)| own != found);
+        Ok(differs(own_inode, inode) || differs(own_created, created))
+    }
+
+    /// The file's inode, and its time of creation in nanoseconds, since an inode may be used again.
+    fn file_identity(&self) -> (Option<i64>, Option<i64>) {
+        let Ok(metadata) = fs::metadata(self.home.join(FILE)) else { return (None, None) };
+
+        let inode = file::inode(&metadata).map(u64::cast_signed);
+        let created = metadata.created().ok().and_then(|time| time.duration_since(UNIX_EPOCH).ok());
+        (inode, created.and_then(|since| i64::try_from(since.as_nanos()).ok()))
+    }
+
+    fn stop_marks(&self) -> Vec<(PathBuf, i64)> {
+        let mark = |entry: fs::DirEntry| {
+            let seq: i64 = entry.file_name().to_str()?.strip_prefix(STOP_MARK)?.parse().ok()?;
+            Some((entry.path(), seq))
+        };
+        fs::read_dir(&self.home).into_iter().flatten().flatten().filter_map(mark).collect()
+    }
+}
